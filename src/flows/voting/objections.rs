@@ -10,6 +10,7 @@
 use crate::assembly::course::Phase;
 use crate::assembly::message::set::Decision;
 use crate::assembly::roll_import::typed;
+use crate::election::roll::UnitAddress;
 use crate::election::weight::Weight;
 use crate::flows::accounts::audit::{self, Action};
 use crate::flows::base::fields;
@@ -18,6 +19,7 @@ use crate::flows::base::statement::{
 };
 use crate::flows::base::submission_limits::Submitter;
 use crate::flows::owners::messages;
+use crate::flows::voting::casting::cast_details::{self, VoterCasts};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation};
 use crate::store::TextEnum;
@@ -136,6 +138,27 @@ pub(crate) fn get_details(ctx: &mut Context<'_>, access: &CommunityAccess, objec
     let details = [("number", objection.number.into())];
     audit::record_in_community(ctx, access, Action::LookedAtObjection, &objection.poll_id, &details)?;
     open_statement(ctx, objection)
+}
+
+/// Returns when and how the ballots came that an objection denies: those of the flat that it names, or else of the objector's own.
+/// The access is recorded in the audit log, with the voters' numbers. Objections to anything but ballots have none.
+pub(crate) fn load_casts_and_log_access(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    objection: &Objection,
+) -> Result<Vec<VoterCasts>> {
+    // A poll that was cancelled before it opened has no voters.
+    if objection.about != ObjectionTopic::Ballot || poll.course.opening().is_none() {
+        return Err(Error::NotFound);
+    }
+    let objector = decrypt_objector(ctx, objection)?;
+    let own_flat = || UnitAddress { building: String::new(), stair: String::new(), room: objector.room.clone() };
+    let voters = cast_details::load_by_flat(ctx, poll, &objector.flat.clone().unwrap_or_else(own_flat))?;
+    let numbers: Vec<String> = voters.iter().map(|found| found.voter.number.to_string()).collect();
+    let details = [("number", objection.number.into()), ("voter", numbers.join(", ").into())];
+    audit::record_in_community(ctx, access, Action::LookedAtCasts, &objection.poll_id, &details)?;
+    Ok(voters)
 }
 
 /// An answer to an objection. All of its fields are published.

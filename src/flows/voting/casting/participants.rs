@@ -8,13 +8,17 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use crate::assembly::course::Phase;
-use crate::election::roll::MaskedRoll;
+use crate::election::extract::Extract;
+use crate::election::log::note::NoteSigner;
+use crate::election::roll::{MaskedRoll, MaskedVoter};
 use crate::election::weight::Weight;
+use crate::flows::base::cache::Cached;
 use crate::flows::owners::masked_lists::{self, MaskedList};
 use crate::flows::owners::rolls;
 use crate::flows::voting::casting::turnout::{self, voted_credentials};
+use crate::flows::voting::log::{Purpose, check_may_sign, note_signer};
 use crate::flows::voting::polls::{self, Poll};
-use crate::flows::{Context, Fault, Refusal, Result};
+use crate::flows::{Context, Error, Fault, Refusal, Result, ResultExt as _};
 use crate::store::Millis;
 use crate::store::voting::{log, voter};
 
@@ -46,6 +50,42 @@ pub(crate) fn load_participation_list(ctx: &mut Context<'_>, id: &str) -> Result
         (Phase::Final | Phase::Filed, _) => Err(Refusal::ParticipantsTakenDown.into()),
         _ => Err(Refusal::NotPublished.into()),
     }
+}
+
+/// Returns the signed extract (参加证明) of a voter on the participation list. It says no more than the list, and is public for as
+/// long. Fails with [`Error::NotFound`] for a voter who is not on it.
+pub(crate) fn load_public_extract(ctx: &mut Context<'_>, id: &str, number: u32) -> Result<String> {
+    let participants = load_participation_list(ctx, id)?;
+    let voter = participants.list.page(None, number.saturating_sub(1), 1).pop().filter(|voter| voter.number == number);
+    let (poll, _) = polls::load_public(ctx, id)?;
+    sign_extract(ctx, &poll, &voter.ok_or(Error::NotFound)?)?.ok_or(Error::NotFound)
+}
+
+/// The poll's receipt key, so that a public request decrypts nothing.
+struct ExtractSigner(NoteSigner);
+
+impl Cached for ExtractSigner {
+    fn size_in_bytes(&self) -> usize {
+        size_of::<Self>()
+    }
+}
+
+/// Signs the extract of a voter who took part. `None` if no result is published.
+pub(super) fn sign_extract(ctx: &mut Context<'_>, poll: &Poll, voter: &MaskedVoter) -> Result<Option<String>> {
+    let Some(result) = poll.course.result().filter(|_| poll.phase() != Phase::Cancelled) else { return Ok(None) };
+    let (id, cache) = (poll.row.id.as_str(), ctx.cache);
+    check_may_sign(ctx, id)?;
+    let signer = cache.get_or_load(&result.digest.to_string(), || {
+        let log_row = log::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a counted poll without a log"))?;
+        note_signer(ctx, id, &log_row.origin, Purpose::Receipt).map(ExtractSigner)
+    })?;
+    let extract = Extract {
+        origin: signer.0.key().name().to_owned(),
+        certificate: result.digest,
+        voter: u64::from(voter.number),
+        flats: voter.units.iter().filter(|unit| unit.counts).map(|unit| unit.address.to_string()).collect(),
+    };
+    Ok(Some(extract.sign(&signer.0).or_fault("an extract that cannot be signed")?.to_string()))
 }
 
 /// The numbers of the voters who took part.

@@ -4,7 +4,8 @@ import { readFileSync } from 'node:fs';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { shortCode } from '../../src/base/short-code.ts';
-import { Program } from './program.ts';
+import { sitDown } from './desk.ts';
+import { Program, type Person } from './program.ts';
 import { LAPTOP, PHONE, Reader, text, USUAL_PHONE } from './reader.ts';
 import { inSight } from './sight.ts';
 import { axeViolations, expectWebAssembly, launch, open, shoot } from './site.ts';
@@ -18,6 +19,8 @@ let stage: Stage;
 let voting: Voting;
 let reader: Reader;
 let receipt: string;
+let extract: string;
+let supervisor: Person;
 
 /** Blank first, then six candidates; 同意, 反对, 弃权. */
 const CHOICES = [[0, 1, 1, 1, 1, 1, 0], [1, 0, 0], [0, 0, 1]];
@@ -25,6 +28,7 @@ const CHOICES = [[0, 1, 1, 1, 1, 1, 0], [1, 0, 0], [0, 0, 1]];
 beforeAll(async () => {
   [browser, program] = await Promise.all([launch(), Program.start()]);
   stage = await Stage.new(program);
+  supervisor = await (await program.operator()).brings(stage.community, 'supervisor');
   voting = new Voting(stage);
   reader = new Reader(browser, program.url + stage.page);
   await stage.toAnnouncement();
@@ -303,10 +307,32 @@ it('shows by room who took part, and leads whoever did not to object', async () 
     await page.waitForSelector('section .cards');
     expect(await page.locator('section .cards > li').count()).toBe(7);
     await look(`3-2-${OWNERS[0][0]}`);
+    const saved = page.waitForEvent('download');
+    await page.getByRole('link', { name: '下载参加证明' }).click();
+    extract = readFileSync(await (await saved).path(), 'utf8');
+    expect(extract).toContain(`["3-2-${OWNERS[0][0]}"]`);
+
+    const flat = `3栋2单元${OWNERS[0][0]}`;
     await page.getByText('我没投过票').click();
-    await page.waitForURL(/#\/objections\/ballot$/);
     await page.waitForSelector('main form input:checked', { state: 'attached' });
     expect(await page.locator('main input:checked').count()).toBe(1);
+    expect(await page.getByLabel('您家的房号').inputValue()).toBe(flat);
+    expect(await page.getByLabel('您的意见').inputValue()).toContain(`${flat}，但我没有投过票`);
+
+    // A neighbour's flat is not taken for the objector's own.
+    await page.goBack();
+    await page.getByRole('button', { name: '查找' }).waitFor();
+    await look(`3-2-${OWNERS[0][0]}`);
+    await page.getByText('这是别人家，不可能投票').click();
+    await page.getByText(`异议针对：${flat}`).waitFor();
+    expect(await page.getByLabel('您家的房号').inputValue()).toBe('');
+    expect(await axeViolations(page)).toEqual([]);
+    await shoot(page, 'objection-filled-in');
+    await page.getByLabel('您的姓名').fill('欧阳春');
+    await page.getByLabel('您家的房号').fill('5-1-101');
+    await page.getByLabel('怎么联系您').fill('13904317788');
+    await page.click('button[type=submit]');
+    await page.waitForSelector('text=已经收到');
   });
   // Whoever voted for others may want to leave them out.
   const told = await program.ok('GET', `/api/v1/public/polls/${stage.poll}/participants`);
@@ -319,6 +345,36 @@ it('shows by room who took part, and leads whoever did not to object', async () 
     await page.waitForSelector('text=参加名单公示期已满');
     expect(await page.locator('.cards').count()).toBe(0);
   });
+});
+
+it('offers time stamps among the files, where there are any', async () => {
+  const body = JSON.stringify({ opening: { digest: '0'.repeat(64), time: '2026-06-20T01:00:03Z' } });
+  reader.spoil = (path) => (path.endsWith('/time-stamps') ? { status: 200, type: 'application/json', body } : undefined);
+  await reader.visit('#/files', PHONE, async (page) => {
+    const link = page.getByRole('link', { name: /时间戳/ });
+    expect(await link.innerText()).toMatch(/锁定的内容\s*2026年6月20日 09:00/);
+    expect(await link.getAttribute('href')).toMatch(/\/opening\.tsr$/);
+    await shoot(page, 'files-time-stamp');
+  });
+});
+
+it('shows a supervisor how the ballot of that flat came', async () => {
+  const { page, complaints, close } = await sitDown(browser, program, supervisor, `/c/${stage.community}/p/${stage.poll}/objections`);
+  await page.getByRole('row', { name: /不是本人投的票/ }).getByRole('button').click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('button', { name: '看这一户的票是怎么来的' }).click();
+  await dialog.getByRole('heading', { name: `3栋2单元${OWNERS[0][0]}` }).waitFor();
+  expect(await dialog.locator('tbody tr').last().innerText()).toMatch(/手机[^]*有效/);
+  await dialog.getByRole('button', { name: '下载参加证明' }).waitFor();
+  expect(await axeViolations(page)).toEqual([]);
+  await shoot(page, 'objection-ballots');
+  expect(complaints).toEqual([]);
+  await close();
+  // An open objection would keep the result from becoming final.
+  await stage.chair.signIn();
+  const { items } = await stage.chair.ok<{ items: { number: number }[] }>('GET', `${stage.path}/objections?answered=false`);
+  const answer = { decision: 'rejected', summary: '对一张票的异议', answer: '已核查。', disputed: { people: 1, area_centi_m2: 8000 } };
+  await stage.chair.ok('POST', `${stage.path}/objection-answers`, { body: { numbers: items.map(({ number }) => number), answer } });
 });
 
 it('leads the auditor’s page to the record that the service writes, and the receipt is in it', async () => {
@@ -335,6 +391,14 @@ it('leads the auditor’s page to the record that the service writes, and the re
   await kept.locator('li').nth(1).waitFor();
   expect(await kept.locator('li').nth(1).innerText()).toMatch(/通过[^]*档案做好以后又记了 \d+ 条/);
   expect(await page.locator('.band.passed').count()).toBe(2);
+  for (const [index, copy, words] of [
+    [2, extract, /3-2-\d+.*有一张表决票计入了这个结果/],
+    [3, extract.replace('["3-', '["4-'), /签名/],
+  ] as const) {
+    await kept.locator('input[type=file]').setInputFiles([{ name: `extract-${index}.txt`, mimeType: 'text/plain', buffer: Buffer.from(copy) }]);
+    const verdict = await kept.locator('li').nth(index).innerText();
+    expect([words.test(verdict), verdict.includes('计入了这个结果')], verdict).toEqual([true, copy === extract]);
+  }
   expect(await axeViolations(page)).toEqual([]);
   await expectWebAssembly(page);
   await shoot(page, 'verify-live');

@@ -1,15 +1,26 @@
 //! The list of participants (参加名单). It is available until the result is final.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::api::http::reply;
 use crate::api::views::rolls::{RollVoter, VotersFilter, VotersQuery, Weights};
 use crate::api::{Call, Page, PathParams, PendingAnswer, PublicPollPath, QueryParams, Router, add_routes, to_rfc3339};
+use crate::flows::Error;
 use crate::flows::voting::casting::participants;
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, list_participants);
+    add_routes!(router, list_participants, download_extract);
+}
+
+/// Path parameters of a voter of a public poll.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+struct PublicVoterPath {
+    /// The poll's id.
+    poll: String,
+    /// The voter's number on the roll.
+    #[param(value_type = i64, minimum = 1)]
+    number: String,
 }
 
 /// The participants, without their choices.
@@ -49,5 +60,21 @@ fn list_participants(call: Call, path: PathParams<PublicPollPath>, query: QueryP
         // Forbid indexing: like the roll, the list is public only for some days, and a search engine would keep it longer.
         let response = reply::with_header(reply::json(200, &view)?, "X-Robots-Tag", "noindex, nofollow, noarchive".into());
         Ok(reply::with_one_minute_cache(response))
+    })
+}
+
+/// Download the signed extract (参加证明) of a participant.
+///
+/// It is a signed note that says that a ballot of this voter's flats was counted, and no more. `yepiao verify --extract` checks it
+/// against the record. It is available for as long as the list of participants. For other voters the response is `404`.
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/voters/{number}/extract",
+    tag = "counting", security(()), params(PublicVoterPath),
+    responses((status = 200, description = "A signed note", body = String, content_type = "text/plain")))]
+fn download_extract(call: Call, path: PathParams<PublicVoterPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let number = path.number.parse().ok().ok_or(Error::NotFound)?;
+        let note = reply::raw(participants::load_public_extract(ctx, &path.poll, number)?);
+        let note = reply::with_header(note, "Content-Type", "text/plain; charset=utf-8".into());
+        Ok(reply::with_header(note, "X-Robots-Tag", "noindex, nofollow, noarchive".into()))
     })
 }

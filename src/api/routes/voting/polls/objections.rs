@@ -7,17 +7,20 @@ use zeroize::Zeroizing;
 use crate::api::http::list::{Cell, Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting};
 use crate::api::http::reply;
 use crate::api::state::limits::Submission;
-use crate::api::views::rolls::Weights;
+use crate::api::views::rolls::{Address, RollVoter, Unit, Weights};
 use crate::api::{
     Answer, Body, Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams, Router,
     add_routes, parse_cursor_key, to_rfc3339,
 };
 use crate::assembly::course::Phase;
 use crate::assembly::search::Search;
+use crate::election::channels::line::Channel;
 use crate::election::language::Text;
+use crate::election::rules::Identification;
 use crate::election::weight::Weight;
 use crate::flows::accounts::access;
 use crate::flows::base::statement::Statement;
+use crate::flows::voting::casting::cast_details::{Cast, VoterCasts};
 use crate::flows::voting::objections::{self, ObjectionInput, is_after_announcement};
 use crate::flows::voting::polls;
 use crate::flows::{Context, Error, Right};
@@ -52,7 +55,7 @@ struct AnsweredQuery {
 }
 
 /// An objection to be submitted. The objector is not looked up on the roll.
-#[derive(Clone, Deserialize, ToSchema)]
+#[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewObjection {
     /// `roll`, `candidates`, `notice`, `ballot` (我没投过: the objector is listed as having voted but did not) or `result`.
@@ -70,6 +73,8 @@ struct NewObjection {
     /// The objection's text, stored encrypted. Only a summary is published, together with the answer.
     #[schema(value_type = String, min_length = 1, max_length = 2000)]
     text: Zeroizing<String>,
+    /// The flat that the objection is about, if it is not named by `room`. Stored encrypted.
+    flat: Option<Unit>,
 }
 
 /// The reference number of a new objection. The answer will use this number.
@@ -131,6 +136,50 @@ struct ObjectionDetails {
     room: String,
     contact: String,
     text: String,
+    /// The flat that the objection is about, if the objector named one apart from `room`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    flat: Option<Address>,
+}
+
+/// The ballots of the flat that an objection is about.
+#[derive(Serialize, ToSchema)]
+struct ObjectedFlat {
+    /// The flat's voters. Empty if the poll's roll does not have the flat.
+    voters: Vec<ObjectedVoter>,
+}
+
+/// A voter, and how the ballots in their name came.
+#[derive(Serialize, ToSchema)]
+struct ObjectedVoter {
+    voter: RollVoter,
+    /// Oldest first.
+    ballots: Vec<ObjectedBallot>,
+    /// The signed extract (参加证明), if the result is published and a ballot of this voter was counted.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    extract: Option<String>,
+}
+
+/// When and how a ballot came. Nobody knows its choices.
+#[derive(Serialize, ToSchema)]
+struct ObjectedBallot {
+    /// To the minute. For a paper, the time at which the tellers entered its envelope.
+    #[schema(format = DateTime)]
+    at: String,
+    channel: Channel,
+    /// How the voter was recognised.
+    level: Identification,
+    /// The names of the witnesses. For a paper, the teller who entered it.
+    witnesses: Vec<String>,
+    /// False if the ballot is void, or another one took its place.
+    stands: bool,
+}
+
+impl From<VoterCasts> for ObjectedVoter {
+    fn from(VoterCasts { voter, casts, extract }: VoterCasts) -> Self {
+        let to_view =
+            |Cast { at, channel, level, witnesses, stands }| ObjectedBallot { at: to_rfc3339(at), channel, level, witnesses, stands };
+        Self { voter: voter.into(), ballots: casts.into_iter().map(to_view).collect(), extract }
+    }
 }
 
 /// An answer to an objection. All its fields are published.
@@ -274,6 +323,7 @@ pub(super) fn routes(router: &mut Router) {
         router,
         list_objections,
         show_objection,
+        show_objected_ballots,
         answer_objection,
         answer_objections,
         list_public_objections,
@@ -319,8 +369,26 @@ fn show_objection(call: Call, path: PathParams<ObjectionPath>) -> PendingAnswer 
             room: person.room.clone(),
             contact: person.contact.clone(),
             text: text.to_string(),
+            flat: person.flat.clone().map(Address::from),
         };
         reply::json(200, &details)
+    })
+}
+
+/// Get when and how the ballots came that an objection denies.
+///
+/// They are those of the objection's `flat`, or else of its `room`. Only supervisors may do this, and the access is recorded in the
+/// audit log. For an objection that is not about a ballot, the response is `404`.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look",
+    tag = "objections", operation_id = "look_at_ballots", params(ObjectionPath),
+    responses((status = 200, description = "The flat's voters and their ballots", body = ObjectedFlat)))]
+fn show_objected_ballots(call: Call, path: PathParams<ObjectionPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeCastDetails)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let objection = objections::find(ctx, &poll, path.parse_number()?)?;
+        let voters = objections::load_casts_and_log_access(ctx, &access, &poll, &objection)?;
+        reply::json(200, &ObjectedFlat { voters: voters.into_iter().map(ObjectedVoter::from).collect() })
     })
 }
 
@@ -387,8 +455,9 @@ async fn raise_objection(call: Call, path: PathParams<PublicPollPath>, body: Bod
         body.read().is_ok_and(|objection| ObjectionTopic::parse(&objection.about) == Some(ObjectionTopic::Ballot));
     let submitter = call.count_submission(if denies_having_voted { Submission::Denial } else { Submission::Objection });
     call.write_anonymous(body.raw_bytes(), move |ctx| {
-        let NewObjection { about, name, room, contact, text } = body.read()?;
-        let statement = Statement::new(&name, &room, &contact, text);
+        let NewObjection { about, name, room, contact, text, flat } = body.read()?;
+        let mut statement = Statement::new(&name, &room, &contact, text);
+        statement.person.flat = flat.map(Into::into);
         let number = objections::submit(ctx, &path.poll, &ObjectionInput { about, statement }, submitter)?;
         Ok(Ok(reply::json(201, &CreatedObjection { number })?))
     })

@@ -4,6 +4,7 @@ import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
+import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -17,7 +18,9 @@ import { linkTo } from '../link.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { readWhole } from '../whole.ts';
 import { labelled, W as DESK } from '../words.ts';
+import { rolesIn, usePlace } from '../work.ts';
 import { DECISIONS, faults, parseNumbers, toAnswer, written, type Objection } from './answer.ts';
+import CastDetails from './CastDetails.vue';
 import StatementPart from './StatementPart.vue';
 import { FOLLOWS, T } from './words.ts';
 
@@ -31,6 +34,11 @@ const { community, poll, objection, answers } = defineProps<{
 const emit = defineEmits<{ close: []; done: [] }>();
 const path = { community, poll, objection: objection.number };
 const looked = ask(() => read(api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look', { params: { path } })));
+
+const place = usePlace();
+const isSupervisor = computed(() => rolesIn(place.community.value).includes('supervisor'));
+const FLAT = said('异议针对：', 'About the flat: ');
+const ASK_SUPERVISOR = said('这一户的票是什么时候、怎么来的，只有监督人员能查。答复以前，可以请他们打开这条异议看一看。', 'Only a supervisor can see when and how this flat’s ballot came. Before answering, you can ask one to open this objection.');
 
 /** As the service has it now: a colleague may have answered meanwhile. */
 const current = shallowRef(objection);
@@ -90,6 +98,11 @@ const publish = (): Promise<void> =>
   <DialogFrame :heading="heading" @close="$emit('close')">
     <AskedPart v-slot="{ value }" :asked="looked">
       <StatementPart :statement="value" :at="objection.at" />
+      <p v-if="value.flat">{{ say(FLAT) }}<b>{{ say(room(value.flat)) }}</b></p>
+      <template v-if="objection.about === 'ballot'">
+        <CastDetails v-if="isSupervisor" :community="community" :poll="poll" :objection="objection.number" />
+        <p v-else class="hint">{{ say(ASK_SUPERVISOR) }}</p>
+      </template>
       <p v-if="answers && objection.about === 'roll'"
         ><RouterLink :to="linkTo(`roll/${encodeURIComponent(value.room)}`, community)">{{ say(T.flat) }}</RouterLink></p
       >

@@ -10,6 +10,7 @@ import { pollId } from '../place.ts';
 import { address, type Poll } from '../poll.ts';
 import { beganVoting, reached } from '../states.ts';
 import OwnerDownload from './OwnerDownload.vue';
+import TimeStamps from './TimeStamps.vue';
 
 const { poll } = defineProps<{ poll: Poll }>();
 
@@ -69,6 +70,7 @@ const VERIFY = said('在浏览器里核对选举档案', 'Check the record in th
   <div v-if="kept().length > 0" class="card lines">
     <a v-for="own in kept()" :key="own.name" class="go" :href="address(own.at)" :download="own.name"><AppIcon :icon="Download" /><span class="grow">{{ say(own.what) }}</span></a>
   </div>
+  <TimeStamps v-if="beganVoting(poll)" />
   <FoldPart :title="say(TECHNICAL)" :icon="Wrench">
     <a v-for="own in technical()" :key="own.name" class="go" :href="address(own.at)" :download="own.name">
       <AppIcon :icon="Download" /><span class="grow">{{ say(own.what) }}<code class="soft below">{{ own.name }}</code></span>

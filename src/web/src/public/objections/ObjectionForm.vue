@@ -2,8 +2,10 @@
 /** Objects to something that is published. */
 import { Check } from 'lucide';
 import { computed, reactive, ref } from 'vue';
+import { said } from '../../audit/said.ts';
 import { json } from '../../base/api.ts';
 import { keepDraft } from '../../base/draft.ts';
+import { room } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
 import type { Schema } from '../../base/asked.ts';
@@ -14,23 +16,35 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import { linkTo } from '../place.ts';
 import { path, type Poll } from '../poll.ts';
 import { objectable } from '../states.ts';
+import { readObjectionLink } from './flat.ts';
 import { emptyStatement, readStatement } from './statement.ts';
 import StatementFields from './StatementFields.vue';
 import { ABOUT, W } from './words.ts';
 
-const { poll, about: asked } = defineProps<{ poll: Poll; about: string }>();
+const { poll, about: link } = defineProps<{ poll: Poll; about: string }>();
+const { about: asked, isOwn, flat } = readObjectionLink(link);
 type About = ReturnType<typeof objectable>[number];
 const choices = computed(() => objectable(poll).map((value) => ({ value, name: say(ABOUT[value] ?? W.aboutWhat) })));
 
 const about = ref<About | ''>(objectable(poll).find((own) => own === asked) ?? '');
+const flatName = flat && room(flat);
 const statement = reactive(emptyStatement());
-const forget = keepDraft('objection', statement);
+if (flatName && isOwn) statement.room = flatName.zh;
+if (flatName && asked === 'ballot') {
+  const denial = isOwn ? said('我没有投过票', 'I did not vote') : said('这一户不可能投票', 'that household cannot have voted');
+  statement.text = say(said(`参加名单上有 ${flatName.zh}，但${denial.zh}。请核查。`, `The list of participants has ${flatName.en}, but ${denial.en}. Please look into it.`));
+}
+// What was written about another flat must not replace what is filled in.
+const forget = keepDraft(flat ? `objection.${link}` : 'objection', statement);
+const FLAT = said('异议针对：', 'About the flat: ');
 const number = ref<number>();
 const { sending, problem, wrong, key, send } = useForm();
 
 const submit = (): Promise<void> =>
   send(async () => {
-    const body: Schema<'NewObjection'> = { about: about.value, ...readStatement(statement) };
+    // An owner who has rewritten their own flat means the new one.
+    const isAboutFlat = !isOwn || statement.room === flatName?.zh;
+    const body: Schema<'NewObjection'> = { about: about.value, ...readStatement(statement), ...(flat && isAboutFlat && { flat }) };
     const taken = await json<Schema<'ObjectionTaken'>>(path('objections'), { body, headers: key(body) });
     forget();
     number.value = taken.number;
@@ -47,6 +61,7 @@ const submit = (): Promise<void> =>
   </div>
   <form v-else class="task" @submit.prevent="submit">
     <ChoiceField v-model="about" :label="say(W.aboutWhat)" :choices="choices" :wrong="wrong['about'] ?? ''" />
+    <p v-if="flatName && !isOwn" class="panel">{{ say(FLAT) }}<b>{{ say(flatName) }}</b></p>
     <StatementFields :model-value="statement" :words="W" :wrong="wrong" is-own />
     <PrivacyNote />
     <FormProblem :problem="problem" />

@@ -4,9 +4,10 @@ import { said } from '../../audit/said.ts';
 import { json } from '../../base/api.ts';
 import { say } from '../../base/lang.ts';
 import { ask, type Schema } from '../../base/asked.ts';
-import { area, people } from '../../base/figures.ts';
+import { area, people, room } from '../../base/figures.ts';
+import { linkToObjection } from '../objections/flat.ts';
 import { linkTo } from '../place.ts';
-import { path } from '../poll.ts';
+import { address, path } from '../poll.ts';
 import type { Result } from '../result/shape.ts';
 import VoterList from '../roll/VoterList.vue';
 import { W } from './words.ts';
@@ -22,6 +23,18 @@ function agrees(listed: Schema<'Participants'>['took_part']): boolean | undefine
 <template>
   <VoterList name="participants" :words="W" objection="ballot">
     <template #over><a class="button" :href="linkTo('check')">{{ say(W.check) }}</a></template>
+    <template #found="{ voters, flat }">
+      <a class="button" :href="linkToObjection('ballot', 'other', flat)">{{ say(W.neighbour) }}</a>
+      <a
+        v-for="{ number, name } in voters"
+        :key="number"
+        class="button"
+        :href="address(`voters/${number}/extract`)"
+        :download="`${say(W.extractFile)}-${say(room(flat))}.txt`"
+        >{{ say(W.extract) }}{{ voters.length > 1 ? ` · ${name}` : '' }}</a
+      >
+      <p class="small soft">{{ say(W.extractMeaning) }}</p>
+    </template>
     <template #none>
       <div class="card">
         <p><b>{{ say(W.none) }}</b></p>

@@ -12,6 +12,13 @@ export const W = {
   found: said('名单上有：参加了表决', 'On the list: took part'),
   right: said('投过票，就不用做什么了。', 'If you voted, there is nothing to do.'),
   wrong: said('我没投过票', 'I did not vote'),
+  neighbour: said('这是别人家，不可能投票', 'Another’s flat that cannot have voted'),
+  extract: said('下载参加证明', 'Download the extract'),
+  extractFile: said('参加证明', 'extract'),
+  extractMeaning: said(
+    '参加证明有系统的签名，只写这一户有一张票计入了结果。公示期满就不能下载了。提出异议以后，监督人员可以查这张票是什么时候、怎么来的。',
+    'The signed extract says only that a ballot of this flat was counted. It is offered while the list is. After an objection a supervisor can see when and how the ballot came.',
+  ),
   total: said('参加表决的业主', 'Owners who took part'),
   same: said('人数和面积与结果证书相同', 'As many, and as much area, as in the certificate of the result'),
   differs: said('人数或面积与结果证书不同！请告诉居委会', "Not as many, or not as much area, as in the certificate! Tell the residents' committee"),

@@ -14,7 +14,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { linkTo } from '../place.ts';
+import { linkToObjection, type Flat } from '../objections/flat.ts';
 import { path } from '../poll.ts';
 import RollVoters from './RollVoters.vue';
 import { W } from './words.ts';
@@ -37,6 +37,8 @@ defineSlots<{
   default(given: { value: Lists[Name] }): unknown;
   /** Shown if the flat is not on the list. */
   none(): unknown;
+  /** More to do with the voters who were found. */
+  found?(given: { voters: Voters['items']; flat: Flat }): unknown;
   /** What to do when the time is over. */
   over(): unknown;
 }>();
@@ -51,6 +53,8 @@ async function read(fields: Readonly<Record<string, string | number | undefined>
 const totals = ask(() => read({ limit: 1 }));
 const room = ref('');
 const found = shallowRef<Voters['items']>();
+/** The flat that was looked for, as the list writes it. */
+const flat = shallowRef<Flat>();
 const problem = shallowRef<Refused>();
 const whole = ref(false);
 const answer = ref<HTMLElement>();
@@ -58,8 +62,12 @@ const answer = ref<HTMLElement>();
 async function find(): Promise<void> {
   problem.value = undefined;
   try {
-    const { voters } = await read({ room: room.value.trim() });
+    const typed = room.value.trim();
+    const { voters } = await read({ room: typed });
     found.value = voters.items;
+    // Without a flat the service lists everybody. An owner of several flats is found by any of them.
+    const units = (typed && voters.items[0]?.units) || [];
+    flat.value = units.find((unit) => typed.includes(unit.room)) ?? units[0];
   } catch (reason) {
     found.value = undefined;
     problem.value = asRefused(reason);
@@ -100,7 +108,10 @@ onBeforeUnmount(() => clearInterval(timer));
         <h2>{{ say(words.found) }}</h2>
         <RollVoters :voters="found" />
         <p>{{ say(words.right) }}</p>
-        <a class="button" :href="linkTo('objections', objection)">{{ say(words.wrong) }}</a>
+        <template v-if="flat">
+          <a class="button" :href="linkToObjection(objection, 'own', flat)">{{ say(words.wrong) }}</a>
+          <slot name="found" :voters="found" :flat="flat" />
+        </template>
       </template>
     </div>
 

@@ -1,0 +1,74 @@
+/**
+ * What the service hands out beside a record: the extract for one household (参加证明), and time stamps of the opening and the certificate.
+ * An extract names no entry of the log, so a record confirms who signed it, but not that it is true.
+ */
+import { textOf, utf8 } from '../../crypto/bytes.ts';
+import { readSorted } from '../../crypto/json.ts';
+import { Note } from '../../crypto/log/note.ts';
+import { attempt } from '../faults.ts';
+import { said, shown, type Said } from '../said.ts';
+import { noteAsSent } from '../saved.ts';
+import { readStamp, STAMP_FAULTS, STAMP_UNCHECKED, toOpensslCommand } from '../stamp.ts';
+import { CERTIFICATE, OPENING } from './files.ts';
+import { receiptKey } from './opening.ts';
+import type { RecordReport } from './report.ts';
+
+/** Whether a file belongs to the record, and what it says. */
+export interface Verdict {
+  readonly holds: boolean;
+  readonly said: Said;
+  /** The command that checks a time stamp's signature. */
+  readonly command?: string;
+}
+
+const FIRST_LINE = 'yepiao/extract/v1';
+const STATEMENT = said('这一户有一张表决票计入了结果。', 'A ballot of this household was counted.');
+
+const refuse = (fault: Said): Verdict => ({ holds: false, said: fault });
+
+/** Checks an extract against an audited record. Returns nothing if the bytes do not claim to be one. */
+export function holdExtract(bytes: Uint8Array, { opening, digests }: Pick<RecordReport, 'opening' | 'digests'>): Verdict | undefined {
+  const text = noteAsSent(textOf(bytes) ?? '');
+  if (!text.startsWith(`${FIRST_LINE}\n`)) return undefined;
+  const note = attempt(() => Note.parse(utf8(text)));
+  if (note.fault) return refuse(note.fault);
+  const [, origin, certificate = '', voter = '', json = '', statement, ...rest] = note.value.text.split('\n');
+  const flats = attempt(() => readSorted(utf8(json))).value;
+  const isWellFormed = /^[0-9a-f]{64}$/.test(certificate) && /^(?:0|[1-9]\d{0,17})$/.test(voter) && statement === STATEMENT.zh + STATEMENT.en;
+  if (!isWellFormed || rest.length !== 1 || !areTexts(flats)) return refuse(said('参加证明不完整，或者被改过', 'not the six lines of an extract'));
+  if (!opening || origin !== opening.origin) return refuse(said('这是另一次表决的参加证明', 'of another poll'));
+  const { fault } = attempt(() => note.value.verifyBy(receiptKey(opening)));
+  if (fault) return refuse(fault);
+  if (certificate !== digests.get(CERTIFICATE)) {
+    return refuse(said('参加证明写的结果证书不在这份档案里', 'the extract names a certificate that the record does not have'));
+  }
+  const [zh, en] = [shown(flats.join('、')), shown(flats.join(', '))];
+  return {
+    holds: true,
+    said: said(
+      `系统签名证明：${zh}（名册第 ${voter} 号）有一张表决票计入了这个结果。它不说明是谁投的、怎么投的、选了什么`,
+      `the service signed that a ballot of ${en} (no. ${voter} of the roll) was counted in this result. It does not say who cast it, how, or for what`,
+    ),
+  };
+}
+
+const areTexts = (value: unknown): value is readonly string[] => Array.isArray(value) && value.every((item) => typeof item === 'string');
+
+/** Checks a time stamp against the opening and the certificate of an audited record. Returns nothing if the bytes are none. */
+export function holdStamp(bytes: Uint8Array, file: string, { digests }: Pick<RecordReport, 'digests'>): Verdict | undefined {
+  const stamp = readStamp(bytes);
+  if (stamp === 'form') return undefined;
+  if (typeof stamp === 'string') return refuse(STAMP_FAULTS[stamp]);
+  const stamped = [OPENING, CERTIFICATE].find((name) => digests.get(name) === stamp.digest);
+  if (!stamped) return refuse(STAMP_FAULTS.other_digest);
+  const what = stamped === OPENING ? said('投票开始时锁定的内容', 'the opening') : said('结果证书', 'the certificate');
+  const time = new Date(stamp.time + 8 * 3_600_000).toISOString().slice(0, 19).replace('T', ' ');
+  return {
+    holds: true,
+    said: said(
+      `时间戳写着：${what.zh}在北京时间 ${time} 已经存在；${STAMP_UNCHECKED.zh}`,
+      `the time stamp says that ${what.en} existed at ${time} Beijing time; ${STAMP_UNCHECKED.en}`,
+    ),
+    command: toOpensslCommand(stamp, file),
+  };
+}

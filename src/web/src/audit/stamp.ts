@@ -1,0 +1,106 @@
+/**
+ * Time stamps by RFC 3161: an authority's signed word that a digest existed at a time. Only the digest and the time are read. The authority's
+ * signature is not checked, because that takes its root certificate.
+ */
+import { hex } from '../crypto/bytes.ts';
+import type { DigestText } from './json.ts';
+import { said, type Said } from './said.ts';
+
+export interface Stamp {
+  readonly digest: DigestText;
+  /** The authority's time in Unix milliseconds, without the fraction of its second. */
+  readonly time: number;
+}
+
+export type StampFault = 'form' | 'not_granted' | 'other_digest';
+
+export const STAMP_FAULTS: Readonly<Record<StampFault, Said>> = {
+  form: said('不是时间戳文件（RFC 3161，DER）', 'not a time stamp by RFC 3161 in DER'),
+  not_granted: said('时间戳机构没有签发这个时间戳', 'the authority did not grant the time stamp'),
+  other_digest: said('这个时间戳是给别的内容盖的', 'the time stamp is for another digest'),
+};
+
+/** Stands beside every time stamp that is shown. */
+export const STAMP_UNCHECKED = said('没有检查时间戳机构的签名', 'the authority’s signature was not checked');
+
+const MAX_BYTES = 64 * 1024;
+const TAGS = { integer: 0x02, octets: 0x04, identifier: 0x06, time: 0x18, sequence: 0x30, set: 0x31, explicit: 0xa0 } as const;
+const SIGNED_DATA = '2a864886f70d010702';
+const TST_INFO = '2a864886f70d0109100104';
+const SHA_256 = '608648016503040201';
+
+/** Values in DER that follow each other. */
+class Der {
+  /** The bytes that were not taken yet. */
+  rest: Uint8Array;
+
+  constructor(bytes: Uint8Array) {
+    this.rest = bytes;
+  }
+
+  /** Takes the next value and returns what it contains, or nothing if it has another tag or is cut off. */
+  take(tag: keyof typeof TAGS): Der | undefined {
+    const [found, first = 0x80] = this.rest;
+    if (found !== TAGS[tag] || first === 0x80 || first > 0x82) return undefined;
+    const start = first < 0x80 ? 2 : 2 + first - 0x80;
+    const end = start + (first < 0x80 ? first : this.rest.subarray(2, start).reduce((length, byte) => length * 256 + byte, 0));
+    if (end > this.rest.length) return undefined;
+    const content = new Der(this.rest.subarray(start, end));
+    this.rest = this.rest.subarray(end);
+    return content;
+  }
+
+  takeHex(tag: keyof typeof TAGS): string | undefined {
+    const content = this.take(tag);
+    return content && hex(content.rest);
+  }
+
+  /** Takes a `ContentInfo` (RFC 5652) of this type, and returns its content. */
+  takeContent(type: string): Der | undefined {
+    const info = this.take('sequence');
+    return info?.takeHex('identifier') === type ? info.take('explicit') : undefined;
+  }
+}
+
+/** Reads a `TimeStampResp`. A stamp by another hash function than SHA-256 is for another digest. */
+export function readStamp(reply: Uint8Array): Stamp | StampFault {
+  const whole = new Der(reply);
+  const response = whole.take('sequence');
+  const status = response?.take('sequence')?.takeHex('integer');
+  if (!response || status === undefined || reply.length > MAX_BYTES || whole.rest.length > 0) return 'form';
+  if (status !== '00' && status !== '01') return 'not_granted';
+  const signedData = response.takeContent(SIGNED_DATA)?.take('sequence');
+  if (!signedData?.take('integer') || !signedData.take('set')) return 'form';
+  const info = signedData.takeContent(TST_INFO)?.take('octets')?.take('sequence');
+  // The version and the authority's policy come first, and the serial number before the time.
+  if (!info?.take('integer') || !info.take('identifier')) return 'form';
+  const imprint = info.take('sequence');
+  const algorithm = imprint?.take('sequence')?.takeHex('identifier');
+  const digest = imprint?.takeHex('octets');
+  const time = info.take('integer') ? readTime(info.take('time')?.rest) : undefined;
+  if (algorithm === undefined || digest === undefined || time === undefined) return 'form';
+  return algorithm === SHA_256 && digest.length === 64 ? { digest, time } : 'other_digest';
+}
+
+/** Reads a reply that has to be for this digest. */
+export function openStamp(reply: Uint8Array, digest: DigestText): Stamp | StampFault {
+  const stamp = readStamp(reply);
+  return typeof stamp === 'string' || stamp.digest === digest ? stamp : 'other_digest';
+}
+
+/** Reads `YYYYMMDDhhmmss[.s…]Z`, from 1970 on. */
+function readTime(bytes: Uint8Array | undefined): number | undefined {
+  const text = Array.from(bytes ?? [], (byte) => String.fromCharCode(byte)).join('');
+  if (!/^\d{14}(?:\.\d+)?Z$/.test(text)) return undefined;
+  const iso = text.slice(0, 14).replace(/(....)(..)(..)(..)(..)(..)/, '$1-$2-$3T$4:$5:$6.000Z');
+  const time = Date.parse(iso);
+  // `Date` turns 30 February into March.
+  return time >= 0 && new Date(time).toISOString() === iso ? time : undefined;
+}
+
+/** The command that checks the authority's signature on the stamp in `file`. It names the time, because certificates expire. */
+export function toOpensslCommand({ digest, time }: Stamp, file: string): string {
+  // A stranger may have named the file, and the command is pasted into a shell.
+  const name = /^(?!-)[\w./-]+$/.test(file) ? file : 'STAMP.tsr';
+  return `openssl ts -verify -in ${name} -digest ${digest} -attime ${time / 1000} -CAfile ROOT.pem`;
+}

@@ -1,0 +1,87 @@
+<script setup lang="ts">
+/** For a supervisor: when and how the ballots came that an objection denies. Asking writes an audit entry. */
+import { shallowRef } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import type { Schema } from '../../base/asked.ts';
+import { room } from '../../base/figures.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { saveBytes } from '../../base/save.ts';
+import { moment } from '../calendar.ts';
+import { api, read } from '../client.ts';
+
+const { community, poll, objection } = defineProps<{ community: string; poll: string; objection: number }>();
+type Ballot = Schema<'ObjectedBallot'>;
+
+const T = {
+  show: said('看这一户的票是怎么来的', 'See how this flat’s ballots came'),
+  logged: said('只有监督人员能看，每次都记入操作日志。看不到选了什么。', 'Only supervisors may see it, and each look is logged. The choices are not shown.'),
+  unknown: said('名册上找不到异议里写的房号。请联系提出人，按名册上的房号重新提一条。', 'The roll has no flat as the objection writes it. Ask the objector to object again, with the flat as on the roll.'),
+  none: said('这一户名下没有票。', 'There is no ballot in this flat’s name.'),
+  time: said('时间', 'Time'),
+  channel: said('方式', 'Way'),
+  level: said('怎么核验的', 'Check'),
+  witness: said('见证人', 'Witness'),
+  state: said('情况', 'State'),
+  stands: said('有效', 'stands'),
+  replaced: said('已作废或被替换', 'void or replaced'),
+  discreet: said('投票方式和见证人请不要写进公开的答复：用纸质选票的人少时，别人能由此推算这一户的选择。', 'Keep the way and the witness out of the public answer: where few use paper, they can show this flat’s choice.'),
+  extract: said('下载参加证明', 'Download the extract'),
+  file: said('参加证明', 'extract'),
+};
+const CHANNELS: Readonly<Record<Ballot['channel'], Said>> = {
+  electronic: said('手机', 'phone'),
+  paper: said('纸质（登记信封的时间）', 'paper (time of entering the envelope)'),
+  assisted: said('别人协助', 'with help'),
+};
+const LEVELS: Readonly<Record<Ballot['level'], Said>> = {
+  sms: said('短信验证码', 'code by SMS'),
+  witness: said('当面核验', 'in person'),
+  official: said('实名认证', 'real-name service'),
+  digits: said('证件号码后四位', 'last four of the ID number'),
+};
+
+const voters = shallowRef<readonly Schema<'ObjectedVoter'>[]>();
+const { sending, problem, send } = useForm();
+const load = (): Promise<void> =>
+  send(async () => {
+    const params = { path: { community, poll, objection } };
+    const flat = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look', { params }));
+    voters.value = flat.voters;
+  });
+const saveExtract = (extract: string): void => saveBytes(new Blob([extract]), `${say(T.file)}.txt`);
+</script>
+
+<template>
+  <template v-if="!voters">
+    <FormProblem :problem="problem" />
+    <button type="button" class="button" :disabled="sending" @click="load">{{ say(T.show) }}</button>
+    <p class="hint">{{ say(T.logged) }}</p>
+  </template>
+  <p v-else-if="voters.length === 0" class="panel warn" role="status">{{ say(T.unknown) }}</p>
+  <div v-else role="status">
+    <template v-for="{ voter, ballots, extract } in voters" :key="voter.number">
+      <h3>{{ voter.units.map((unit) => say(room(unit))).join(' · ') }} · <span lang="zh-CN">{{ voter.name }}</span></h3>
+      <p v-if="ballots.length === 0">{{ say(T.none) }}</p>
+      <table v-else class="list">
+        <thead>
+          <tr>
+            <th v-for="column in [T.time, T.channel, T.level, T.witness, T.state]" :key="column.en" scope="col">{{ say(column) }}</th>
+          </tr>
+        </thead>
+        <tbody>
+          <tr v-for="(ballot, index) in ballots" :key="index">
+            <td>{{ say(moment(ballot.at)) }}</td>
+            <td>{{ say(CHANNELS[ballot.channel]) }}</td>
+            <td>{{ say(LEVELS[ballot.level]) }}</td>
+            <td lang="zh-CN">{{ ballot.witnesses.join(', ') || '—' }}</td>
+            <td>{{ say(ballot.stands ? T.stands : T.replaced) }}</td>
+          </tr>
+        </tbody>
+      </table>
+      <button v-if="extract" type="button" class="button" @click="saveExtract(extract)">{{ say(T.extract) }}</button>
+    </template>
+    <p class="hint">{{ say(T.discreet) }}</p>
+  </div>
+</template>

@@ -1,0 +1,40 @@
+<script setup lang="ts">
+/** A poll's time stamps as downloads. Most services have none, and then nothing is shown. */
+import { Download } from 'lucide';
+import { computed } from 'vue';
+import { said } from '../../audit/said.ts';
+import { json } from '../../base/api.ts';
+import { ask, type Schema } from '../../base/asked.ts';
+import { moment } from '../../base/figures.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import { address, path } from '../poll.ts';
+
+const T = {
+  opening: said('时间戳：投票开始时锁定的内容', 'Time stamp of what stood when the voting began'),
+  certificate: said('时间戳：结果证书', 'Time stamp of the certificate'),
+  meaning: said(
+    '时间戳由外面的机构签发，证明文件在这个时间已经存在。请和选举档案一起保存。',
+    'A time stamp is an outside authority’s word that the file existed at that time. Keep it with the record.',
+  ),
+};
+
+const asked = ask(() => json<Schema<'PollTimeStamps'>>(path('time-stamps')));
+const stamps = computed(() =>
+  (['opening', 'certificate'] as const).flatMap((name) => {
+    const stamp = asked.value?.[name];
+    return stamp ? [{ file: `${name}.tsr`, label: T[name], time: stamp.time }] : [];
+  }),
+);
+</script>
+
+<template>
+  <template v-if="stamps.length > 0">
+    <div class="card lines">
+      <a v-for="{ file, label, time } in stamps" :key="file" class="go" :href="address(file)" :download="file">
+        <AppIcon :icon="Download" /><span class="grow">{{ say(label) }}<span class="soft below">{{ say(moment(time)) }}</span></span>
+      </a>
+    </div>
+    <p class="small soft">{{ say(T.meaning) }}</p>
+  </template>
+</template>

@@ -1,0 +1,29 @@
+/** The flat that somebody found on a list, on its way into the form of an objection. It stands behind `#`, so the service does not see it. */
+import { linkTo } from '../place.ts';
+
+export interface Flat {
+  readonly building: string;
+  readonly stair: string;
+  readonly room: string;
+}
+
+/** Whether the flat is the objector's own. */
+export type Whose = 'own' | 'other';
+
+export const linkToObjection = (about: string, whose: Whose, { building, stair, room }: Flat): string =>
+  linkTo('objections', `${about}/${whose}/${JSON.stringify([building, stair, room])}`);
+
+/** Reads what follows `#/objections/`: the topic, and the flat if there is one. */
+export function readObjectionLink(more: string): { about: string; isOwn: boolean; flat: Flat | undefined } {
+  const [about = '', whose, ...rest] = more.split('/');
+  return { about, isOwn: whose === 'own', flat: readFlat(rest.join('/')) };
+}
+
+function readFlat(text: string): Flat | undefined {
+  try {
+    const [building, stair, room] = JSON.parse(text) as unknown[];
+    return typeof building === 'string' && typeof stair === 'string' && typeof room === 'string' ? { building, stair, room } : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,32 @@
+/** Time stamps, as the auditor's page reads them. `openssl ts` made them. */
+import { expect, it } from 'vitest';
+import { holdStamp } from '../src/audit/record/extract.ts';
+import { openStamp, toOpensslCommand } from '../src/audit/stamp.ts';
+import { vectors } from './support.ts';
+
+const { digest, reply, time, refused } = vectors<{
+  digest: string;
+  reply: string;
+  time: number;
+  refused: { name: string; reply: string; fault: string }[];
+}>('stamp-v1.json');
+const decode = (text: string): Uint8Array => new Uint8Array(Buffer.from(text, 'base64'));
+
+it('reads replies of openssl, or refuses them by name', () => {
+  expect(openStamp(decode(reply), digest)).toEqual({ digest, time });
+  for (const sample of refused) expect(openStamp(decode(sample.reply), digest), sample.name).toBe(sample.fault);
+});
+
+it('takes a stamp only for the opening or the certificate of a record', () => {
+  const hold = (file: string) => holdStamp(decode(reply), 'opening.tsr', { digests: new Map([[file, digest]]) });
+  expect(hold('opening.json')).toMatchObject({
+    holds: true,
+    command: `openssl ts -verify -in opening.tsr -digest ${digest} -attime ${time / 1000} -CAfile ROOT.pem`,
+  });
+  expect(hold('certificate.jws')?.said.en).toMatch(/the certificate existed.*signature was not checked/);
+  expect(hold('roll.json')).toMatchObject({ holds: false });
+});
+
+it('never quotes a strange file name in a command', () => {
+  for (const name of ['a b.tsr', 'a;b', '$(a)', '-help']) expect(toOpensslCommand({ digest, time }, name), name).toContain(' -in STAMP.tsr ');
+});

@@ -1,0 +1,92 @@
+//! Time stamps of a poll. `governance/time_stamps.rs` has those of boards and lists.
+
+use serde_json::json;
+use yepiao::crypto::hash::Digest;
+
+use crate::support::cluster::Database;
+use crate::support::server::{Server, program};
+use crate::support::stamp_authority::{Mood, StampAuthority};
+use crate::upkeep::retention::wait_for;
+use crate::voting::casting::world::Open;
+
+/// The line of `yepiao doctor` about time stamps, if there is one.
+pub(crate) fn find_doctors_line(server: &Server, tsa_url: &str) -> Option<String> {
+    let (secrets, now) = (server.folder().join("secrets.toml"), server.now().to_string());
+    let command = ["doctor", "--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--tsa-url", tsa_url];
+    let printed = program(&[&command[..], &["--test-clock", "--test-clock-from", &now]].concat()).out;
+    printed.lines().find(|line| line.contains("  time stamps: ")).map(str::to_owned)
+}
+
+/// The `openssl` commands in the output of `yepiao verify`.
+pub(crate) fn find_commands(printed: &str) -> Vec<&str> {
+    printed.lines().filter_map(|line| line.find("openssl ts -verify").map(|start| &line[start..])).collect()
+}
+
+fn a_poll_is_stamped_beside_its_record(postgres: Option<Database>) {
+    let authority = StampAuthority::new();
+    authority.set_mood(Mood::IsDown);
+    let server = Server::of_the_program_with(postgres, &["--tsa-url", &authority.url]);
+    let mut open = Open::new(&server, 3);
+    let is_told = |words: &str| find_doctors_line(&server, &authority.url).is_some_and(|line| line.starts_with(words));
+    wait_for("the failure is told", || is_told("NOTE  time stamps: the authority gave none (HTTP 503), 1 waiting"));
+
+    // People vote and the count goes on without the authority. After a day the operator is alerted.
+    open.votes(&open.poll.appoints("teller"), 0, 0, 1);
+    open.ends(None);
+    assert!(is_told("BAD   time stamps: the authority gave none (HTTP 503)"));
+    open.opens();
+    assert_eq!(server.get(&open.path("time-stamps")).ok(200), json!({}));
+    server.get(&open.path("opening.tsr")).problem(404, "not_found");
+    let record = server.get(&open.path("record")).bytes;
+
+    authority.set_mood(Mood::Grants);
+    wait_for("both are stamped", || {
+        server.wait(301);
+        server.get(&open.path("time-stamps")).ok(200).as_object().unwrap().len() == 2
+    });
+    assert!(is_told("good  time stamps: no request has failed, 0 waiting"));
+    assert!(server.get(&open.path("record")).bytes == record, "the record keeps its bytes");
+    let listed = server.get(&open.path("time-stamps")).ok(200);
+    let stamps = [("opening", "opening/opening.json"), ("certificate", "certificate.jws")].map(|(name, file)| {
+        let (stamp, stamped) = (server.get(&open.path(&format!("{name}.tsr"))), server.get(&open.path(file)).bytes);
+        assert_eq!(stamp.header("content-type"), Some("application/timestamp-reply"));
+        assert_eq!(listed[name]["digest"], Digest::of(&stamped).to_string());
+        let path = authority.keep(&format!("{name}.tsr"), &stamp.bytes);
+        authority.keep("stamped", &stamped);
+        assert!(authority.verifies(&format!("openssl ts -verify -in {name}.tsr -data stamped -CAfile ROOT.pem")), "{name}");
+        path
+    });
+
+    // The verifier compares the digests, and its commands check the signatures.
+    let record = authority.keep("record.zip", &record);
+    let printed = program(&["verify", &record, "--stamp", &stamps[0], "--stamp", &stamps[1]]).ok();
+    let commands = find_commands(&printed);
+    assert!(commands.len() == 2 && commands.iter().all(|command| authority.verifies(command)), "{printed}");
+    let mut forged = std::fs::read(&stamps[0]).unwrap();
+    let digest = hex::decode(listed["opening"]["digest"].as_str().unwrap()).unwrap();
+    let start = forged.windows(32).position(|window| window == digest).unwrap();
+    forged[start] ^= 1;
+    let refused = program(&["verify", &record, "--stamp", &authority.keep("forged.tsr", &forged)]);
+    assert!(refused.code == Some(1) && refused.out.contains("another digest"), "{refused:?}");
+    assert!(!server.stopped().contains("customer-key"), "the address is a secret");
+}
+
+#[test]
+#[ignore = "needs openssl"]
+fn a_poll_is_stamped_beside_its_record_sqlite() {
+    a_poll_is_stamped_beside_its_record(None);
+}
+
+#[test]
+#[ignore = "needs PostgreSQL; needs openssl"]
+fn a_poll_is_stamped_beside_its_record_postgres() {
+    a_poll_is_stamped_beside_its_record(Some(Database::new()));
+}
+
+#[test]
+fn no_authority_is_the_default_and_a_wrong_address_is_named() {
+    let server = Server::of_the_program(None);
+    assert_eq!(find_doctors_line(&server, ""), None);
+    let line = find_doctors_line(&server, "ftp://127.0.0.1/").unwrap();
+    assert!(line.starts_with("BAD ") && line.contains("(--tsa-url) has to begin with https://"), "{line}");
+}
