@@ -93,8 +93,11 @@ export function judgeCheckpoint(kept: BoardCheckpoint, board: Board, madeAt: num
   const isLost = leaves.some((leaf, index) => {
     // A backup from before the board was proved brings a new leaf 0, of the same time as its restore.
     if (leaf.type !== 'restore' || (index >= kept.size && leaf.at !== leaves[0]?.at)) return false;
-    return kept.time <= leaf.at || (kept.number < leaf.next && kept.number > findNewestNumber(leaves.slice(0, index)));
+    // An entry that was posted after the restore cannot have been lost in it.
+    if (leaves.slice(index).some((later) => later.type === 'entry' && later.number === kept.number)) return false;
+    return kept.time < leaf.at || (kept.number < leaf.next && kept.number > findNewestNumber(leaves.slice(0, index)));
   });
   if (isLost) return 'lost';
-  return kept.size > leaves.length && kept.time + CLOCK_TOLERANCE >= madeAt ? 'newer' : 'checkpoint_fork';
+  const isAhead = kept.size > leaves.length || kept.number > findNewestNumber(leaves);
+  return isAhead && kept.time + CLOCK_TOLERANCE >= madeAt ? 'newer' : 'checkpoint_fork';
 }

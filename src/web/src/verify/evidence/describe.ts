@@ -91,6 +91,7 @@ function listListNotes({ opening, wording, end }: ListEvidence): (Said | false)[
       (opening.subject
         ? said('同意、反对、弃权按参与表决的业主算。', 'For, against and abstentions are shares of those who took part.')
         : said('比例按全体业主算。这不是表决，不产生决定。', 'Shares are of all owners. This is no vote, and decides nothing.')),
+    end.totals !== undefined && said('公告、汇总表上的数字，请与这里的比对。', 'Compare the figures in the notice and the table with these.'),
     !wording && said('正文已撤下，文件里没有。', 'The text was taken down, and is not in the file.'),
     lapsed > 0 && said(`另有 ${lapsed} 人结束时已不在名册上，没有计入。`, `Not counted, as no longer on the roll at the end: ${lapsed}.`),
     end.joined > 0 &&
