@@ -16,3 +16,8 @@ declare module '*.svg?inline' {
   const address: string;
   export default address;
 }
+
+declare module '*.css?raw' {
+  const text: string;
+  export default text;
+}

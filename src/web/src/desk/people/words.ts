@@ -90,7 +90,7 @@ export const T = {
   all: said('全部指定', 'Name them all'),
   few: said('计票要两个人分别录入，请至少指定两名计票人。', 'Two people enter the count independently: name two tellers at least.'),
   none: said('这个小区还没有这样的人。请先邀请。', 'The estate has nobody for this yet. Invite them first.'),
-  toPeople: said('去“人员与分工”', 'Go to “People”'),
+  toPeople: said('去邀请人员', 'Invite somebody first'),
   counted: said('已经计票，人员不能再改。', 'The vote is counted: nobody can be named any more.'),
   chairNames: said('由组长指定。', 'The chair names them.'),
   otherRoles: said('其他身份…', 'Other roles…'),
