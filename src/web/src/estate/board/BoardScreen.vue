@@ -31,19 +31,20 @@ const T = {
   <EntryView v-if="entryId" :id="entryId" :note-parameter="noteParameter" />
   <template v-else>
     <h1 tabindex="-1">{{ say(TAB_NAMES.board) }}</h1>
-    <div class="field">
-      <label for="kind">{{ say(T.kind) }}</label>
-      <select id="kind" v-model="kind">
-        <option value="">{{ say(T.allKinds) }}</option>
-        <option v-for="(name, value) in KINDS" :key="value" :value="value">{{ say(name) }}</option>
-      </select>
-    </div>
-    <MoreRows :key="kind" :page="loadPage">
-      <template #default="{ rows }"
-        ><div class="card lines"><BoardLines :lines="rows" /></div></template
-      >
-      <template #none><p class="card">{{ say(kind ? T.noneOfKind : T.noEntries) }}</p></template>
-    </MoreRows>
-    <BoardWatch shows-fingerprint />
+    <BoardWatch shows-fingerprint>
+      <div class="field">
+        <label for="kind">{{ say(T.kind) }}</label>
+        <select id="kind" v-model="kind">
+          <option value="">{{ say(T.allKinds) }}</option>
+          <option v-for="(name, value) in KINDS" :key="value" :value="value">{{ say(name) }}</option>
+        </select>
+      </div>
+      <MoreRows :key="kind" :page="loadPage">
+        <template #default="{ rows }"
+          ><div class="card lines"><BoardLines :lines="rows" /></div></template
+        >
+        <template #none><p class="card">{{ say(kind ? T.noneOfKind : T.noEntries) }}</p></template>
+      </MoreRows>
+    </BoardWatch>
   </template>
 </template>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
-/** Remembers the board's checkpoint on this device, and warns if the board has not only grown since the last visit. */
+/** Remembers the board's checkpoint on this device, and warns if the board has not only grown since the last visit. The warning stands above the slot. */
 import { Fingerprint } from 'lucide';
 import { said, type Said } from '../../audit/said.ts';
-import { json } from '../../base/api.ts';
-import { ask, type Schema } from '../../base/asked.ts';
+import { fetchJson } from '../../base/api.ts';
+import { ask } from '../../base/asked.ts';
 import { day } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -18,7 +18,9 @@ const storageName = `board.${estateId}`;
 const watchQuery = ask(async () => {
   // Read first, so that another tab cannot put a checkpoint there that is newer than the answer.
   const kept = headSeen(storageName);
-  const head = await json<Schema<'BoardCheckpoint'>>(path('board/checkpoint'), { fresh: true });
+  const head = await fetchJson(path('board/checkpoint'), { fresh: true });
+  // By its type, the path could also be that of an entry.
+  if (!('checkpoint' in head)) throw new TypeError('not a checkpoint');
   const outcome: Outcome = kept === undefined || kept === head.checkpoint ? 'included' : await (await import('./compare.ts')).compareVisit(kept);
   // Otherwise the older checkpoint stays: it is the evidence.
   if (outcome === 'included') sawHead(storageName, head.checkpoint);
@@ -69,15 +71,15 @@ const T = {
 </script>
 
 <template>
-  <template v-if="watchQuery.value">
-    <div v-if="watchQuery.value.outcome !== 'included'" class="panel" :class="watchQuery.value.outcome === 'lost' ? 'warn' : 'bad'" role="alert">
-      <p><b>{{ say(WARNINGS[watchQuery.value.outcome].verdict) }}</b> {{ say(WARNINGS[watchQuery.value.outcome].advice) }}</p>
-      <button v-if="watchQuery.value.outcome !== 'lost'" type="button" class="button" @click="saveCheckpoint(watchQuery.value.kept)">{{ say(T.save) }}</button>
-      <button type="button" class="button" @click="startAnew(watchQuery.value.head.checkpoint)">{{ say(T.dismiss) }}</button>
-    </div>
-    <FoldPart v-if="showsFingerprint" :title="say(T.fingerprint)" :icon="Fingerprint">
-      <code class="digest">{{ watchQuery.value.head.fingerprint }}</code>
-      <p class="small soft">{{ say(T.compare) }} {{ say(T.provedFrom(day(watchQuery.value.head.proved_from))) }}</p>
-    </FoldPart>
-  </template>
+  <div v-if="watchQuery.value && watchQuery.value.outcome !== 'included'" class="panel" :class="watchQuery.value.outcome === 'lost' ? 'warn' : 'bad'" role="alert">
+    <p><b>{{ say(WARNINGS[watchQuery.value.outcome].verdict) }}</b> {{ say(WARNINGS[watchQuery.value.outcome].advice) }}</p>
+    <button v-if="watchQuery.value.outcome !== 'lost'" type="button" class="button" @click="saveCheckpoint(watchQuery.value.kept)">{{ say(T.save) }}</button>
+    <button type="button" class="button" @click="startAnew(watchQuery.value.head.checkpoint)">{{ say(T.dismiss) }}</button>
+  </div>
+  <slot />
+  <FoldPart v-if="showsFingerprint && watchQuery.value" :title="say(T.fingerprint)" :icon="Fingerprint">
+    <code class="digest">{{ watchQuery.value.head.fingerprint }}</code>
+    <p class="small soft">{{ say(T.compare) }}</p>
+    <p class="small soft">{{ say(T.provedFrom(day(watchQuery.value.head.proved_from))) }}</p>
+  </FoldPart>
 </template>

@@ -6,21 +6,32 @@ import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import type { Outcome } from './compare.ts';
 
+type Finding = Outcome | 'takenDown';
+
 const { parameter, entry } = defineProps<{
   /** `note=…`, from the link in the QR code. */
   parameter: string;
   entry?: Schema<'BoardEntry'> | undefined;
 }>();
-const outcomeQuery = ask(async () => (await import('./compare.ts')).compareNotice(parameter, entry));
+const outcomeQuery = ask(async (): Promise<Finding> => {
+  const outcome = await (await import('./compare.ts')).compareNotice(parameter, entry);
+  // No digest covers what remains of an entry that was taken down.
+  return outcome === 'included' && !entry?.content ? 'takenDown' : outcome;
+});
 
-const VERDICTS: Record<Outcome, { tone: string; verdict: Said; advice: Said }> = {
+const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> = {
   included: {
     tone: 'good',
     verdict: said('✓ 和纸上的防改码对得上。', '✓ This matches the printed checkpoint.'),
     advice: said(
-      '这份公告和更早的公告，印出来以后没有改过。纸上的字应当和下面的一样。',
-      'Neither this entry nor an earlier one was changed after the printing. The paper should read like the text below.',
+      '这份公告印出来以后没有改过，更早的公告也没有少。纸上的字应当和下面的一样。',
+      'This entry was not changed after the printing, and no earlier one is missing. The paper should read like the text below.',
     ),
+  },
+  takenDown: {
+    tone: 'warn',
+    verdict: said('纸上的防改码是真的，但这份公告已经撤下。', 'The printed checkpoint is genuine, but this entry was taken down.'),
+    advice: said('下面留着的字和数字没法核对，请以纸上的为准。', 'What remains below cannot be checked: go by the paper.'),
   },
   lost: {
     tone: 'warn',

@@ -1,7 +1,7 @@
 /** Holds a checkpoint that somebody kept against the board as it is now. It brings the curve, so pages import it only when they need it. */
 import { judgeCheckpoint, readBoard, type Board } from '../../audit/evidence/board.ts';
 import { findLinkedNote, openBoardCheckpoint, parseKey, type BoardCheckpoint } from '../../audit/evidence/notes.ts';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
 import { utf8 } from '../../crypto/bytes.ts';
 import { Fault } from '../../crypto/fault.ts';
@@ -26,7 +26,10 @@ function tryOpen(note: string, key: string): BoardCheckpoint | undefined {
 }
 
 async function compare(note: string): Promise<Comparison> {
-  const { head, leaves } = await json<Schema<'BoardLeaves'>>(path('board/log'), { fresh: true });
+  const log = await fetchJson(path('board/log'), { fresh: true });
+  // By its type, the path could also be that of an entry.
+  if (!('leaves' in log)) throw new TypeError('not a log');
+  const { head, leaves } = log;
   const [board, kept] = [readBoard(utf8(leaves.map((leaf) => `${leaf}\n`).join(''))), tryOpen(note, head.key)];
   if (!kept) return { outcome: 'unsigned', board };
   // The board was read just now, so nothing that was kept can be newer.
