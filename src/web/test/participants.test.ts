@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Trustees, type SignedMessage, type TrusteeKey } from '../src/audit/election/trustees.ts';
 import type { Sums } from '../src/audit/record/report.ts';
-import { pileUp, sortSlips, spellFlat, stairOf } from '../src/credentials/stairs.ts';
+import { pileUp, sortSlips, stairOf } from '../src/credentials/stairs.ts';
 import { textOf, utf8 } from '../src/crypto/bytes.ts';
 import { encode, IDENTITY } from '../src/crypto/group.ts';
 import type { ProofText } from '../src/crypto/proof.ts';
@@ -266,11 +266,6 @@ describe('credentials', () => {
   it('are printed by stair, in the order of numbers', () => {
     const slips = ['10-1-101', '2-2-1001', '2-2-901', '2-1-101'].map((room) => ({ room, voter: '', name: '', serial: '', credential: '' }));
     expect(pileUp(sortSlips(slips), stairOf).map(({ name }) => name)).toEqual(['2栋1单元101', '2栋2单元901 … 2栋2单元1001', '10栋1单元101']);
-  });
-
-  it('write a flat of two parts in words, where the list says what the first is', () => {
-    const spell = (room: string): string => spellFlat({ room, voter: '', name: '', serial: '', credential: '' });
-    expect(['3栋-501', '2单元-501', '地库-B014', '3-501', '地库-B1-A025'].map(spell)).toEqual(['3栋501', '2单元501', '地库B014', '3-501', '地库-B1-A025']);
   });
 });
 

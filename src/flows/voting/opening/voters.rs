@@ -16,7 +16,6 @@ use crate::assembly::message::phone::takes_sms;
 use crate::crypto::group::Point;
 use crate::election::credential::PrivateCredential;
 use crate::election::log::opening::Maker as CredentialMaker;
-use crate::election::package::Part;
 use crate::election::participants::registrar::{self, Points, PointsFault, Voters};
 use crate::election::roll::{MaskedVoter, UnitAddress};
 use crate::election::weight::Weight;
@@ -339,7 +338,7 @@ pub(crate) fn export_voter_list(ctx: &mut Context<'_>, access: &CommunityAccess,
         let area = u64::try_from(row.area)?;
         voters.push(registrar::Voter {
             name: row.masked_name.clone(),
-            room: write_for_authority(&to_address(&row)),
+            room: to_address(&row).to_string(),
             serial,
             voter: row.id,
             weight: Weight { people: 1, area },
@@ -349,15 +348,6 @@ pub(crate) fn export_voter_list(ctx: &mut Context<'_>, access: &CommunityAccess,
     let bytes = document.to_bytes().or_corrupt("voters.json")?;
     audit::record_in_community(ctx, access, Action::VotersExported, &poll.row.id, &[("voters", document.voters.len().into())])?;
     Ok(String::from_utf8(bytes).or_corrupt("voters.json")?)
-}
-
-/// `3-2-501`. In `3-501` the authority could not tell a building from a stair, so that is `3栋-501` or `3单元-501`.
-fn write_for_authority(address: &UnitAddress) -> String {
-    let UnitAddress { building, stair, room } = address;
-    if building.is_empty() == stair.is_empty() {
-        return address.to_string();
-    }
-    format!("{}-{room}", Part { building: building.clone(), stair: Some(stair.clone()) }.label())
 }
 
 /// The flat to which the voter's slip is delivered.
@@ -396,19 +386,4 @@ fn to_field_error(fault: PointsFault) -> Error {
         PointsFault::Point(index) => (format!("/points/{index}/point"), "point", ["不是资格码的公开部分", "not a credential"]),
     };
     Error::field(pointer, code, messages)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_first_of_two_parts_says_what_it_is() {
-        for (building, stair, expected) in
-            [("3", "2", "3-2-501"), ("3", "", "3栋-501"), ("", "3", "3单元-501"), ("地库", "", "地库-501"), ("", "", "501")]
-        {
-            let address = UnitAddress { building: building.into(), stair: stair.into(), room: "501".into() };
-            assert_eq!(write_for_authority(&address), expected);
-        }
-    }
 }

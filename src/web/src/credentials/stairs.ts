@@ -14,10 +14,10 @@ export interface Pile {
 /** `3-2` of `3-2-501`. */
 export const stairOf = ({ room }: Slip): string => room.replace(/[- ]?[^- ]*$/, '');
 
-/** `3栋2单元501` for `3-2-501`, `3栋501` for `3栋-501`. The voter list has only the joined text, which is left as it is unless its parts are certain. */
+/** `3栋2单元501` for `3-2-501`. The voter list has only the joined text, which is left as it is unless its parts are certain. */
 export function spellFlat({ room: joined }: Slip): string {
   const [, building = '', stair, room = ''] = /^([^-]+)-(\d{1,2})-([^-]+)$/.exec(joined) ?? [];
-  return stair ? nameFlat({ building, stair, room }).zh : joined.replace(/^([^-]*[^-\dA-Za-z])-(?=[^-]+$)/, '$1');
+  return stair ? nameFlat({ building, stair, room }).zh : joined;
 }
 
 /** Building 2 stands before building 10. */
