@@ -80,7 +80,9 @@ const saveExtract = (extract: string): void => saveBytes(new Blob([extract]), `$
           </tr>
         </tbody>
       </table>
-      <button v-if="extract" type="button" class="button" @click="saveExtract(extract)">{{ say(T.extract) }}</button>
+      <p v-if="extract">
+        <button type="button" class="button" @click="saveExtract(extract)">{{ say(T.extract) }}</button>
+      </p>
     </template>
     <p class="hint">{{ say(T.discreet) }}</p>
   </div>

@@ -60,8 +60,8 @@ const submit = (): Promise<void> =>
     <a class="button" :href="linkTo('objections')">{{ say(W.list) }}</a>
   </div>
   <form v-else class="task" @submit.prevent="submit">
+    <p v-if="flatName && !isOwn">{{ say(FLAT) }}<b>{{ say(flatName) }}</b></p>
     <ChoiceField v-model="about" :label="say(W.aboutWhat)" :choices="choices" :wrong="wrong['about'] ?? ''" />
-    <p v-if="flatName && !isOwn" class="panel">{{ say(FLAT) }}<b>{{ say(flatName) }}</b></p>
     <StatementFields :model-value="statement" :words="W" :wrong="wrong" is-own />
     <PrivacyNote />
     <FormProblem :problem="problem" />

@@ -66,7 +66,7 @@ async function find(): Promise<void> {
     const { voters } = await read({ room: typed });
     found.value = voters.items;
     // Without a flat the service lists everybody. An owner of several flats is found by any of them.
-    const units = (typed && voters.items[0]?.units) || [];
+    const units = typed ? (voters.items[0]?.units ?? []) : [];
     flat.value = units.find((unit) => typed.includes(unit.room)) ?? units[0];
   } catch (reason) {
     found.value = undefined;
