@@ -33,7 +33,7 @@ pub(crate) fn list_papers(items: &[AgendaItem], rules: &Rules) -> Vec<Paper> {
         (true, "summary", ["表决结果汇总表（签字）", "Summary of the result, signed"]),
         (elects || decides(Subject::RulesOfProcedure), "procedure", ["业主大会议事规则", "Rules of procedure"]),
         (elects || decides(Subject::ManagementRules), "covenant", ["管理规约", "Management rules"]),
-        (elects, MEMBERS_FOLDER, ["委员名单、基本情况及分工", "Members, their details and duties"]),
+        (elects, MEMBERS_FOLDER, ["当选名单（委员基本情况及分工）", "List of the elected, with details and duties"]),
         (elects, "pledges", ["委员书面承诺", "Written pledges of the members"]),
         (hires, "selection", ["选聘方案及业主大会通过它的决定", "Plan of selection, and the decision that adopted it"]),
         (hires, "bids", ["各家的投标文件或报价、营业执照复印件", "Each company's bid, and a copy of its business licence"]),

@@ -325,8 +325,8 @@ impl Finding {
             ],
             // The first meeting has its own task, which gives its date.
             Self::OfficersMissing => [
-                "请当选的委员开首次会议，在“业委会”里登记分工；再到“备案”打印“当选名单”，签字后上传",
-                "The new members choose a head and a deputy at their first meeting. Record that, then upload the signed list under “Filing”",
+                "请当选的委员开首次会议；再到“备案”打印“当选名单”，分工空着的请手填，签字后上传",
+                "The new members choose a head and a deputy at their first meeting. Write that on the list under “Filing”, and upload it signed",
             ],
         };
         Some(advice.map(str::to_owned))

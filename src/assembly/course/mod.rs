@@ -249,6 +249,14 @@ impl Course {
         &self.late
     }
 
+    /// Judges the filing by when its papers reached the office, not by when the answer was recorded.
+    pub(crate) fn date_filing(&mut self, handed_in: i64) {
+        self.late.retain(|late| late.period != LegalPeriod::Filing || handed_in >= late.due);
+        for late in self.late.iter_mut().filter(|late| late.period == LegalPeriod::Filing) {
+            late.at = handed_in;
+        }
+    }
+
     /// Why it was cancelled.
     pub fn cancelled(&self) -> Option<&str> {
         self.cancelled.as_deref()

@@ -2,6 +2,7 @@
 
 pub(super) mod day;
 mod duties;
+pub(crate) mod length;
 pub(crate) mod notices;
 pub(crate) mod ownership;
 pub(crate) mod proposal;

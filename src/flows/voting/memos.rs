@@ -1,5 +1,7 @@
 //! Stores the staff's notes about a poll. Memos are sealed, because they name people.
 
+use std::collections::HashMap;
+
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -54,6 +56,16 @@ pub(in crate::flows) fn add<T: MemoContent>(
     };
     memo::add(ctx.conn, &row)?;
     audit::record_in_community(ctx, access, T::ACTION, &poll.row.id, &[("memo", row.id.into())])
+}
+
+/// What the memos of a kind say, by poll and oldest first, with one statement.
+pub(in crate::flows) fn read_of_polls<T: MemoContent>(ctx: &mut Context<'_>, polls: &[&str]) -> Result<HashMap<String, Vec<T>>> {
+    let mut contents: HashMap<String, Vec<T>> = HashMap::new();
+    for row in memo::list_of_polls(ctx.conn, polls, T::KIND)? {
+        let content = ctx.vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
+        contents.entry(row.poll_id).or_default().push(content);
+    }
+    Ok(contents)
 }
 
 /// A poll's memos of a kind, oldest first.

@@ -35,6 +35,12 @@ pub(crate) fn list(conn: &mut Connection, poll: &str, kind: MemoKind) -> Result<
     Ok(rows.order(memos::place).select(Memo::as_select()).load(conn)?)
 }
 
+/// The same for many polls.
+pub(crate) fn list_of_polls(conn: &mut Connection, polls: &[&str], kind: MemoKind) -> Result<Vec<Memo>> {
+    let rows = memos::table.filter(memos::poll_id.eq_any(polls)).filter(memos::kind.eq(kind));
+    Ok(rows.order(memos::place).select(Memo::as_select()).load(conn)?)
+}
+
 pub(crate) fn remove(conn: &mut Connection, id: &str) -> Result<()> {
     diesel::delete(memos::table.find(id)).execute(conn)?;
     Ok(())

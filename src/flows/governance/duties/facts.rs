@@ -15,6 +15,7 @@ use crate::flows::accounts::committee::StoredTerm;
 use crate::flows::base::column;
 use crate::flows::governance::board::PostedEntry;
 use crate::flows::governance::lists::NamedList;
+use crate::flows::voting::filing;
 use crate::flows::{Context, Fault, Result, ResultExt as _};
 use crate::store::Millis;
 use crate::store::accounts::community::Community;
@@ -49,6 +50,8 @@ pub(super) struct PollFacts {
     pub(super) result: Option<PollResult>,
     /// Whether the signed list of the members and their offices is uploaded.
     pub(super) has_member_list: bool,
+    /// Whether the papers of its filing have reached the office.
+    pub(super) is_handed_in: bool,
 }
 
 pub(super) struct PollResult {
@@ -112,7 +115,7 @@ pub(super) fn load_facts(ctx: &mut Context<'_>, estates: &[(&Community, Option<&
     let ids: Vec<&str> = estates.iter().map(|(estate, _)| estate.id.as_str()).collect();
     let term_ids: Vec<&str> = estates.iter().filter_map(|(_, term)| term.map(|term| term.id.as_str())).collect();
     let mut facts: HashMap<String, Facts> = HashMap::new();
-    for (community, poll) in load_polls(ctx, &ids)? {
+    for (community, poll) in load_polls(ctx, &ids, ctx.now.saturating_sub(FOLLOW_UP_MS))? {
         facts.entry(community).or_default().polls.push(poll);
     }
     for row in duty::list_signed_votes(ctx.conn, &ids)? {
@@ -138,8 +141,8 @@ pub(super) fn load_facts(ctx: &mut Context<'_>, estates: &[(&Community, Option<&
 }
 
 /// The polls of these communities, each with its community's id.
-fn load_polls(ctx: &mut Context<'_>, communities: &[&str]) -> Result<Vec<(String, PollFacts)>> {
-    let rows = duty::list_polls(ctx.conn, communities, ctx.now.saturating_sub(FOLLOW_UP_MS))?;
+pub(super) fn load_polls(ctx: &mut Context<'_>, communities: &[&str], filed_since: Millis) -> Result<Vec<(String, PollFacts)>> {
+    let rows = duty::list_polls(ctx.conn, communities, filed_since)?;
     let is_published = |row: &&PollItemsRow| matches!(row.state, Phase::Published | Phase::Final | Phase::Filed);
     let published: Vec<&str> = rows.iter().filter(is_published).map(|row| row.id.as_str()).collect();
     let mut results = HashMap::new();
@@ -150,11 +153,15 @@ fn load_polls(ctx: &mut Context<'_>, communities: &[&str]) -> Result<Vec<(String
     let folders: Vec<String> = published.iter().copied().map(to_folder).collect();
     let folders: Vec<&str> = folders.iter().map(String::as_str).collect();
     let filled_folders: HashSet<String> = duty::list_filled_folders(ctx.conn, &folders)?.into_iter().collect();
+    let unfiled = rows.iter().filter(|row| matches!(row.state, Phase::Published | Phase::Final));
+    let exchanges = filing::read_exchanges_of(ctx, &unfiled.map(|row| row.id.as_str()).collect::<Vec<_>>())?;
     let mut polls = Vec::new();
     for PollItemsRow { community_id, id, state, public_since, items } in rows {
         let (result, has_member_list) = (results.remove(&id), filled_folders.contains(&to_folder(&id)));
         let (items, is_public) = (column::from_json("polls.items", &items)?, public_since.is_some());
-        polls.push((community_id, PollFacts { id, phase: state, is_public, items, result, has_member_list }));
+        let hand_in = result.as_ref().zip(exchanges.get(&id)).and_then(|(result, own)| filing::find_hand_in(own, result.counted_at));
+        let is_handed_in = hand_in.is_some();
+        polls.push((community_id, PollFacts { id, phase: state, is_public, items, result, has_member_list, is_handed_in }));
     }
     Ok(polls)
 }

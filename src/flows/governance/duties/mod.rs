@@ -6,10 +6,12 @@
 
 mod decisions;
 mod facts;
+mod rules;
 mod sources;
 mod term;
 
 use jiff::civil::Date;
+pub(crate) use rules::{find_term_years, find_unposted_rules};
 pub(crate) use sources::list_poll_duties;
 
 use crate::assembly::duties::{Duty, Law, Offset};

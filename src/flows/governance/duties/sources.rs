@@ -48,7 +48,7 @@ pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> 
 pub(super) fn has_arisen(open_duty: &OpenDuty, facts: &Facts) -> bool {
     let Some(poll) = facts.find_poll(&open_duty.subject) else { return false };
     match open_duty.duty {
-        Duty::FileResult | Duty::ReportDecision => !poll.has_decided_nothing(),
+        Duty::FileResult | Duty::ReportDecision => !poll.has_decided_nothing() && !poll.is_handed_in,
         Duty::FirstMeeting => poll.has_elected_committee() && !poll.has_member_list,
         _ => true,
     }

@@ -12,6 +12,7 @@ use crate::flows::accounts::audit::{self, Action};
 use crate::flows::accounts::committee::{
     StoredTerm, insert_term, list_recalls, load_law_and_day, load_law_and_today, lock_current,
 };
+use crate::flows::governance::duties;
 use crate::flows::governance::terms::events::{apply_event, new_event};
 use crate::flows::governance::terms::sales;
 use crate::flows::voting::polls::{self, Poll};
@@ -98,7 +99,9 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let (Some(election), Some((ranking, names))) = (poll.election(), load_ranking(ctx, poll)?) else { return Ok(()) };
     let has_winners = !matches!(ranking.verdict, CommitteeVerdict::TooFewTookPart | CommitteeVerdict::TooFewElected);
     if election.scope == Scope::Whole && has_winners {
-        let ends_on = add_years(day, law.term_years.value.max).ok_or(Fault::Impossible("a term beyond the calendar"))?;
+        let (lawful, adopted) = (&law.term_years.value, duties::find_term_years(ctx, community, final_at)?);
+        let years = adopted.unwrap_or(lawful.max).max(lawful.min).min(lawful.max);
+        let ends_on = add_years(day, years).ok_or(Fault::Impossible("a term beyond the calendar"))?;
         let mut stored_term =
             insert_term(ctx, community, current_term, Term::new(day, ends_on, election.seats, Some(id.to_owned())))?;
         audit::record(ctx, community, None, Action::TermBegun, &stored_term.id, &[("poll", id.into())])?;

@@ -23,7 +23,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         },
         Duty::FileResult => Wording {
             title: ["到街道办理备案", "File with the street office"],
-            hint: ["备齐材料交到街道，准予备案以后回来记下", "Hand the papers in, and record it once they are accepted"],
+            hint: ["备齐材料交到街道，交了就回来记下", "Hand the papers in, and record that you have"],
             button: ["备材料", "Prepare"],
             screen: Screen::Poll("filing"),
         },
@@ -40,8 +40,8 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             screen: TERM,
         },
         Duty::HandOver => Wording {
-            title: ["向新一届业委会交接", "Hand over to the new committee"],
-            hint: ["移交印章、资料和财物", "Seals, papers and money"],
+            title: ["办理业委会交接", "Carry out the hand-over"],
+            hint: ["印章、资料和财物，由新一届接收", "The new committee receives seals, papers and money"],
             button: ["去交接", "Hand over"],
             screen: TERM,
         },

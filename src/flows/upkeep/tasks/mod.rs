@@ -179,8 +179,8 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
     // Until the result is final there is no term, and the meeting is recorded with the poll's papers.
     Task {
         hint: [
-            "不用等结果生效；开完会，上传签了字的当选名单",
-            "Do not wait until the result is final. Upload the signed list afterwards",
+            "不用等结果生效；打印当选名单，开完会手填分工，签字上传",
+            "Do not wait until the result is final. Print the list, write in the offices, sign and upload it",
         ]
         .map(str::to_owned),
         button: ["去上传", "Upload"],

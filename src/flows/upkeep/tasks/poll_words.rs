@@ -399,6 +399,32 @@ pub(super) const UPLOAD_BOX_PHOTOS: Template = Template {
     },
 };
 
+pub(super) const RECORD_ANSWER: Template = Template {
+    kind: TaskKind::Errand(Errand::RecordAnswer),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::Nothing,
+    wording: Wording {
+        title: ["备案材料已经递交，等街道答复", "The filing is handed in, and waits for the office"],
+        hint: ["有了答复，请记下来", "Record its answer when it comes"],
+        button: ["去记下", "Record"],
+        screen: Screen::Poll("filing"),
+    },
+};
+
+pub(super) const CORRECT_FILING: Template = Template {
+    kind: TaskKind::Errand(Errand::CorrectFiling),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["按街道的要求补正备案材料", "Correct the filing as the office asks"],
+        hint: ["补好再交，交了以后记下来", "Hand it in again, and record that"],
+        button: ["备材料", "Prepare"],
+        screen: Screen::Poll("filing"),
+    },
+};
+
 pub(super) const RECORD_FILING: Template = Template {
     kind: TaskKind::Errand(Errand::RecordFiling),
     area: Area::Poll,

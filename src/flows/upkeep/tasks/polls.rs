@@ -22,7 +22,7 @@ use crate::flows::upkeep::tasks::backlogs::{BacklogKind, PollBacklogs};
 use crate::flows::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
 use crate::flows::upkeep::tasks::{days, describe_duty, poll_words as words};
 use crate::flows::voting::doors::register;
-use crate::flows::voting::filing::{self, OfficeEvent};
+use crate::flows::voting::filing::{self, FilingWait};
 use crate::flows::voting::notices::{PostingStatus, RequiredNotice};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::voting::timeline::{self, PhaseProgress};
@@ -428,18 +428,20 @@ pub(super) fn find_filing_task(poll: &Poll, duties: &[OpenDuty], today: Date) ->
 
 fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
     let (poll, mut tasks) = (facts.poll, Vec::new());
-    let mut filing_task = find_filing_task(poll, facts.duties, facts.today);
     if poll.phase() == Phase::Published {
         let earlier = ctx.now.saturating_sub(FINAL_GRACE_MS);
         if !facts.is_step_held() && is_period_over(ctx, facts, LegalPeriod::ResultComment, earlier)? {
             tasks.push(words::MAKE_FINAL.build().with_step(StepAction::MakeFinal));
         }
-    } else if filing::list_office_exchanges(ctx, poll)?.last().is_some_and(|memo| memo.content.event == OfficeEvent::Accepted) {
-        let (due, law) = filing_task.take().map_or((None, None), |task| (task.due, task.law));
-        tasks.push(Task { due, law, ..words::RECORD_FILING.build().with_step(StepAction::File) });
     }
+    // Handing in ends the duty, so what is left has no date.
+    tasks.extend(filing::find_progress(ctx, poll)?.and_then(|(_, wait)| match wait {
+        FilingWait::Answer => Some(words::RECORD_ANSWER.build()),
+        FilingWait::Correction => Some(words::CORRECT_FILING.build()),
+        FilingWait::LastStep => (poll.phase() == Phase::Final).then(|| words::RECORD_FILING.build().with_step(StepAction::File)),
+    }));
     let awaits_offices = facts.duties.iter().any(|open_duty| matches!(open_duty.duty, Duty::FirstMeeting | Duty::EnterOffices));
-    if let Some(filing_task) = filing_task {
+    if let Some(filing_task) = find_filing_task(poll, facts.duties, facts.today) {
         if poll.phase() == Phase::Final && !awaits_offices && review::find_officer_concern(ctx, poll)?.is_some() {
             tasks.push(Task { due: filing_task.due, law: filing_task.law.clone(), ..words::UPLOAD_OFFICERS.build() });
         }

@@ -13,6 +13,8 @@ use crate::store::owners::roll;
 
 /// For so many days after a member's sale, the roll is checked for the seller's name.
 const SALE_REMINDER_DAYS: i64 = 180;
+/// For so many days after an election, the director is reminded of the members who have no account.
+const INVITATION_REMINDER_DAYS: i64 = 60;
 
 /// The ids of the running polls that ask for the caller's recall.
 pub(super) fn list_own_recalls(
@@ -92,6 +94,11 @@ pub(super) fn list_undated_tasks(
             if let Some(seller) = seller {
                 tasks.extend(find_sale_task(ctx, &stored_term.community, seller)?);
             }
+        }
+        let absent_count = term.sitting().filter(|member| member.account.is_none()).count();
+        let is_new = term.poll.is_some() && days::count_days(term.starts_on, today) <= INVITATION_REMINDER_DAYS;
+        if is_new && absent_count > 0 && term.director().is_some_and(|member| member.account.is_some()) {
+            tasks.push(words::INVITE_MEMBERS.build().with_count(absent_count));
         }
         let absent_director = term.director().filter(|member| member.account.is_none() && !has_duty(duties, Duty::HandOver));
         tasks.extend(absent_director.map(|member| Task {

@@ -20,6 +20,19 @@ pub(super) const INVITE_DIRECTOR: Template = Template {
     },
 };
 
+pub(super) const INVITE_MEMBERS: Template = Template {
+    kind: TaskKind::Errand(Errand::InviteMembers),
+    area: Area::Term,
+    roles: CHAIR,
+    stakes: Stakes::Nothing,
+    wording: Wording {
+        title: ["还有 {} 位委员没有加入工作台", "Members without an account: {}"],
+        hint: ["在各人的名字下面邀请；不用工作台的可以不邀请", "Invite those who want one, each under their name"],
+        button: ["去邀请", "Invite"],
+        screen: Screen::Estate("term"),
+    },
+};
+
 pub(super) const STEP_IN: Template = Template {
     kind: TaskKind::Duty(Duty::FillSeat),
     area: Area::Term,

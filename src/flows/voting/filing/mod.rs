@@ -2,12 +2,15 @@
 
 pub(crate) mod figures;
 
+use std::collections::HashMap;
+
 use serde::{Deserialize, Serialize};
 
-use crate::assembly::course::Phase;
+use crate::assembly::course::{LegalPeriod, Phase};
 use crate::assembly::filing::list_papers;
 use crate::assembly::notice::Kind;
 use crate::election::language::Text;
+use crate::election::time::DAY_MS;
 use crate::flows::accounts::audit::{self, Action};
 use crate::flows::base::fields;
 use crate::flows::voting::memos::{self, Memo, MemoContent};
@@ -138,6 +141,44 @@ pub(crate) fn write_minutes(ctx: &mut Context<'_>, access: &CommunityAccess, pol
 /// Lists the exchanges with the filing office, in the order in which they were recorded.
 pub(crate) fn list_office_exchanges(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Memo<OfficeExchange>>> {
     memos::list(ctx, poll)
+}
+
+/// The same for many polls, by their ids.
+pub(in crate::flows) fn read_exchanges_of(ctx: &mut Context<'_>, polls: &[&str]) -> Result<HashMap<String, Vec<OfficeExchange>>> {
+    memos::read_of_polls(ctx, polls)
+}
+
+/// When the papers first reached the office. That meets the deadline, however long the office takes and whatever it wants
+/// corrected; only after a refusal does it take a new filing. A day before that of the count cannot be right, and is ignored.
+pub(in crate::flows) fn find_hand_in(exchanges: &[OfficeExchange], counted_at: Millis) -> Option<Millis> {
+    let standing = exchanges.iter().rev().take_while(|exchange| exchange.event != OfficeEvent::Refused);
+    let received = standing.filter(|exchange| matches!(exchange.event, OfficeEvent::HandedIn | OfficeEvent::Accepted));
+    received.map(|exchange| exchange.at).filter(|at| *at > counted_at.saturating_sub(DAY_MS)).min()
+}
+
+/// What a filing that the office has received waits for.
+#[derive(Clone, Copy)]
+pub(in crate::flows) enum FilingWait {
+    Answer,
+    Correction,
+    /// The office has accepted it, and the chair has to make that public.
+    LastStep,
+}
+
+/// When a poll's papers reached the office, and what has to happen next. `None` until they have.
+pub(in crate::flows) fn find_progress(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Millis, FilingWait)>> {
+    let (mut exchanges, mut wait) = (Vec::new(), FilingWait::Answer);
+    for Memo { id, content, .. } in list_office_exchanges(ctx, poll)? {
+        wait = match content.event {
+            OfficeEvent::HandedIn => FilingWait::Answer,
+            OfficeEvent::Accepted => FilingWait::LastStep,
+            OfficeEvent::Asked if documents::has_files(ctx, &poll.row.id, &id)? => wait,
+            OfficeEvent::Asked | OfficeEvent::Returned | OfficeEvent::Refused => FilingWait::Correction,
+        };
+        exchanges.push(content);
+    }
+    let period = poll.timetable().into_iter().find(|dates| dates.period == LegalPeriod::Filing);
+    Ok(period.and_then(|period| find_hand_in(&exchanges, period.began)).map(|at| (at, wait)))
 }
 
 /// Records an exchange with the filing office. This is also allowed after filing, because the office can revoke a filing. Before

@@ -5,8 +5,9 @@ use crate::crypto::hash::Digest;
 use crate::flows::Result;
 use crate::flows::accounts::rehearsal;
 use crate::flows::base::fields;
+use crate::flows::voting::filing;
 use crate::flows::voting::polls::{
-    Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply, apply_as_system, steps,
+    Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply, apply_as_system, save, serialize_course, steps,
 };
 use crate::store::TextEnum;
 use crate::store::voting::objection::ObjectionTopic;
@@ -72,7 +73,15 @@ pub(crate) fn finalize_by_timer(ctx: &mut Context<'_>, poll: &mut Poll) -> Resul
 
 /// 备案: records that the result was filed with the authority.
 pub(crate) fn record_filing(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll) -> Result<()> {
-    apply(ctx, access, poll, Action::File, WaiverReasons::default())
+    apply(ctx, access, poll, Action::File, WaiverReasons::default())?;
+    if poll.course.late().iter().any(|late| late.period == LegalPeriod::Filing)
+        && let Some((handed_in, _)) = filing::find_progress(ctx, poll)?
+    {
+        poll.course.date_filing(handed_in);
+        poll.row.course = serialize_course(&poll.course)?;
+        save(ctx, poll)?;
+    }
+    Ok(())
 }
 
 /// The deadline for objections to the published result. The result then becomes final automatically if all objections are

@@ -90,7 +90,7 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
   voting_ended: {
     title: said('投票已经截止', 'The voting has ended'),
     what: said('截止以后，手机票和纸质选票都不再收。', 'No ballots are taken any more, neither here nor on paper.'),
-    next: said('结果会张贴在公告栏，也可以在公开页上看。', 'The result will hang at the notice board and stand on the public page.'),
+    next: said('结果和进展，请看公开页或公告栏。', 'See the public page or the notice board for the result.'),
   },
   poll_cancelled: {
     title: said('这次表决取消了', 'This vote was cancelled'),

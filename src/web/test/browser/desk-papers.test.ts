@@ -569,8 +569,10 @@ it('the chair publishes the result, hands the bundle in, completes it for the of
   await page.getByLabel('记录人').fill('<i>小李');
   await presses(page, '保存');
   await page.locator('.sheet-paper').getByText('王书记').first().waitFor();
-  expect(await page.locator('.sheet-paper h1').allInnerTexts()).toEqual(expect.arrayContaining(['备案材料清单', '表决结果汇总表', '当选名单', '选票在哪里']));
+  expect(await page.locator('.sheet-paper h1').allInnerTexts()).toEqual(expect.arrayContaining(['表决结果汇总表', '当选名单', '选票在哪里']));
+  expect((await page.locator('.sheet-paper').allInnerTexts()).join()).not.toContain('【缺】');
   await presses(page, '关闭');
+  expect(await page.locator('.checklist').innerText()).toContain('分工空着的请手填');
   for (const name of await page.locator('.checklist strong').allInnerTexts()) await uploads(page, name);
   await page.getByText('材料齐了').waitFor();
   const notes = async (event: string, text: string): Promise<void> => {

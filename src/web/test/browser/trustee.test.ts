@@ -252,7 +252,7 @@ it('three sign: one from paper on a new computer, after a reminder', async () =>
   await wang.pick('放进防改码', checkpoint);
   await wang.sees('就是当时的那些');
   await wang.sees('作废的电子选票 0 张');
-  await wang.sees('用手机投票的只有 1 人');
+  await wang.sees('用手机投票的只有 1 人：合计就是这个人的选择');
   await wang.inspect('trustee-sign');
   const [posted] = await Promise.all([wang.page.context().waitForEvent('page'), wang.page.getByRole('link', { name: '公开页' }).click()]);
   for (const page of [wang.page, posted]) await page.getByText('80.56').first().waitFor();
@@ -296,6 +296,7 @@ it('they open the sums, with key files of either side', async () => {
   await wang.typePassphrase();
   await wang.press('开始核对');
   await wang.sees('签名以前的备份');
+  await wang.sees('从总数也能看出他们的选择');
   await wang.inspect('trustee-decrypt');
   await wang.press('开票');
   await wang.sees('钥匙用完了');

@@ -37,6 +37,7 @@ impl<'s> Estate<'s> {
             "first_meeting" => {
                 let due = self.counted_on.parse::<Date>().unwrap() + jiff::Span::new().days(7);
                 assert_eq!(task["due"], due.to_string());
+                assert!(text(&task["hint"]["zh"]).contains("手填分工"), "no term takes the offices yet: {task}");
                 self.upload_members(task);
             }
             "enter_offices" => self.enter_offices(),
@@ -44,7 +45,13 @@ impl<'s> Estate<'s> {
                 let invitation = chair.post(&self.term_path("/invitations"), &json!({ "member": task["member"] })).ok(201);
                 self.successor = Some(self.server.accepts(&secret(text(&invitation["link"]))).login);
             }
+            "post_rules" => {
+                let mut entry = chair.get(&format!("{path}/board/defaults")).ok(200)["adopted_rules"].take();
+                entry["kind"] = json!("rules");
+                chair.post(&format!("{path}/board"), &entry).ok(201);
+            }
             "hand_over" => {
+                assert_eq!(task["title"]["zh"], "办理业委会交接", "those who take over read it too");
                 chair.request("POST", &self.term_path("/hand-over")).send().ok(204);
                 let director = self.successor.take().unwrap();
                 (self.chair, self.colleague) = (self.sign_in(&director), None);

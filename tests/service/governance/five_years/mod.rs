@@ -237,4 +237,31 @@ fn five_years_need_only_the_first_task(server: &Server) {
     }
 }
 
-stories!(five_years_need_only_the_first_task);
+fn a_term_lasts_as_long_as_the_adopted_rules_say(server: &Server) {
+    let mut estate = Estate::new(server);
+    let rules = include_str!("../../../../src/web/src/desk/items/models/rules_of_procedure.txt");
+    let article = rules.lines().find(|line| line.contains("每届任期三年")).unwrap();
+    let items_of_poll = json!([
+        { "type": "committee", "title": "选举业主委员会委员", "scope": "whole", "seats": 5, "alternates": 0 },
+        { "type": "matter", "subject": "rules_of_procedure", "title": "是否通过议事规则", "text": article },
+    ]);
+    let poll = json!({ "title": "首次业主大会", "items": items_of_poll });
+    estate.chair.post(&format!("{}/polls", estate.path), &poll).ok(201);
+    let list = loop {
+        let list = estate.work();
+        if estate.done.contains("hand_over") {
+            break list;
+        }
+        assert!(day(server, 0).as_str() < "2027-06", "no committee took over: {list}");
+        if estate.stand_for_election(&list) {
+            estate.work();
+        }
+        estate.wait();
+    };
+    let term = estate.term();
+    let [starts_on, ends_on] = ["starts_on", "ends_on"].map(|end| text(&term[end]).parse::<jiff::civil::Date>().unwrap());
+    assert_eq!(ends_on, starts_on + jiff::Span::new().years(3));
+    assert!(items(&list["tasks"]).iter().any(|task| task["kind"] == "invite_members" && task["count"] == 4), "{list}");
+}
+
+stories!(five_years_need_only_the_first_task, a_term_lasts_as_long_as_the_adopted_rules_say);

@@ -133,7 +133,9 @@ impl<'s> Estate<'s> {
         } else {
             vec![true, false, false]
         };
-        let (teller, selections) = (self.sign_in(&self.tellers[0].login), [Selection::Answers(answers)]);
+        let matters = open.election.parameters().questions.iter().skip(1).map(|_| vec![true, false, false]);
+        let selections: Vec<Selection> = std::iter::once(answers).chain(matters).map(Selection::Answers).collect();
+        let teller = self.sign_in(&self.tellers[0].login);
         for (voter, seed) in open.voters.iter().take(VOTER_COUNT).zip(1..) {
             let sealed =
                 Sealer::new(&open.election).seal(&voter.credential.decode().unwrap(), &selections, Seed::new([seed; 32]));

@@ -1,5 +1,6 @@
 //! From proxies and the envelope desk without a network to the bundle for the office.
 
+mod afterwards;
 mod box_photos;
 mod bundle;
 mod mandates;

@@ -171,7 +171,29 @@ fn a_poll_can_be_cancelled_while_it_waits_for_envelopes(server: &Server) {
     desk.open.record(RecordStage::Cancelled);
 }
 
+fn the_minutes_leave_out_no_envelope_and_promise_no_secret_of_a_single_ballot(server: &Server) {
+    let mut desk = Desk::new(server, 4, &[], 3);
+    let [early, late] = [0, 1].map(|voter| desk.gives_for_box(voter));
+    desk.takes(&early, "sound").ok(200);
+    desk.does(0, "issue", &json!({ "voters": [{ "number": desk.open.voters[2].number }] })).ok(200);
+    desk.open.votes(&desk.tellers[0], 3, 0, 1);
+    let both = weight(2, desk.area(&[0, 1]));
+    let end = desk.has_just_ended();
+    for teller in 0..2 {
+        desk.confirms(teller, "北门", end, 2).ok(204);
+    }
+    desk.takes_from(1, "北门", &late).ok(200);
+    desk.does(0, "boxes", &desk.box_opening()).ok(204);
+    desk.counts(&tally([0, 2, 0, 0], &both, &both));
+    let minutes = desk.open.poll.chair.get(&desk.at("sheets/minutes")).text;
+    for words in ["其中 1 个在开箱以后登记为有效", "有效 2", "没有交到业主手里的票", "合计就是这一张票", "公告的开始时间"] {
+        assert!(minutes.contains(words), "{words}: {minutes}");
+    }
+    assert!(!minutes.contains("计入 1 个"));
+}
+
 stories!(
+    the_minutes_leave_out_no_envelope_and_promise_no_secret_of_a_single_ballot,
     an_envelope_counts_if_two_confirm_that_its_box_was_sealed_in_time,
     the_count_waits_for_no_box_when_every_paper_is_back,
     an_envelope_that_came_in_time_counts_when_two_enter_it_later,

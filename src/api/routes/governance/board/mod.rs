@@ -160,6 +160,15 @@ struct BoardDefaults {
     relayed: Vec<RelayedSigner>,
     /// The name with which the street office signs.
     street_signature: String,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    adopted_rules: Option<AdoptedRules>,
+}
+
+/// The rules that polls have adopted since rules were last posted, as one entry.
+#[derive(Serialize, ToSchema)]
+struct AdoptedRules {
+    title: String,
+    text: String,
 }
 
 /// A signer whose entries are marked 代录, with the role that the mark names.
@@ -244,7 +253,8 @@ fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAn
         let (estate, last_accounts) = (communities::get(ctx, &access)?, LastAccounts::find(ctx, access.community())?);
         let street_signature = relay::name_signer(ctx, &estate, Convener::StreetOffice)?;
         let due_accounts = duties::find_due_accounts(ctx, &estate)?.map(BoardPeriod::from);
-        reply::json(200, &BoardDefaults { signer, last_accounts, due_accounts, works, relayed, street_signature })
+        let adopted_rules = duties::find_unposted_rules(ctx, &estate.id)?.map(|(title, text)| AdoptedRules { title, text });
+        reply::json(200, &BoardDefaults { signer, last_accounts, due_accounts, works, relayed, street_signature, adopted_rules })
     })
 }
 

@@ -72,6 +72,18 @@ if (taskKind && !entryToCorrect) {
     prefillAccountFields();
   }
 }
+const adoptedRules = entryToCorrect ? undefined : defaults.adopted_rules;
+watch(
+  () => fields.kind,
+  (kind) => {
+    if (!adoptedRules) return;
+    for (const part of ['title', 'text'] as const) {
+      if (kind === 'rules') fields[part] ||= adoptedRules[part];
+      else if (fields[part] === adoptedRules[part]) fields[part] = '';
+    }
+  },
+  { immediate: true },
+);
 
 /**
  * Days that are due but come before the entered period. The form warns of them, because later accounts continue from this period and no reminder would
@@ -132,6 +144,7 @@ const post = (): Promise<void> =>
       <p :id="`${id}-hint`" class="hint">{{ say(KIND_HINTS[fields.kind]) }}</p>
     </div>
     <TextField v-model="fields.title" :label="say(T.title)" :wrong="wrong['title']" />
+    <p v-if="fields.text === adoptedRules?.text" class="panel">{{ say(T.rulesFilledIn) }}</p>
     <p v-if="mayBeContract" class="panel warn"
       >{{ say(T.maybeContract) }} <button type="button" class="small-button" @click="fields.kind = 'service_contract'">{{ say(T.makeContract) }}</button></p
     >

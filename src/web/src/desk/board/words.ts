@@ -59,6 +59,10 @@ export const T = {
   addPeriod: said('填起止日期', 'Give a period'),
   contractTitle: (company: string): Said =>
     company ? said(`与${company}签订的物业服务合同`, `Contract with ${company}`) : said('物业服务合同', 'Property company’s contract'),
+  rulesFilledIn: said(
+    '已经填好业主大会通过的文本。表决时有附件的，请一并添加；只改了几条的，请换成改好的全文。',
+    'The adopted text is filled in. Add its annexes, if it had any. If it only amends the rules, put in the whole amended text.',
+  ),
   accountsTitle: said('公共收益收支情况', 'Accounts of the common income'),
   uncoveredPeriod: ({ zh, en }: Said): Said =>
     said(

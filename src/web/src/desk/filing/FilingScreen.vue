@@ -68,8 +68,12 @@ const { sending, problem, send } = useForm();
 const save = (): Promise<void> => send(async () => saveBytes(await download(`/api/v1/communities/${community}/polls/${poll}/filing/bundle`), say(T.fileName)));
 const shown = shallowRef<{ html: string; name: string }>();
 const print = (sheets: readonly Sheet[], name: string): Promise<void> => send(async () => void (shown.value = { html: await fetchSheets(path, sheets), name }));
-const printAll = (): Promise<void> =>
-  print(['checklist', ...(asked.value?.papers.flatMap(({ sheet }) => sheet ?? []) ?? []), 'details', 'whereabouts'], say(T.allSheets));
+function printAll(): Promise<void> {
+  const papers = asked.value?.papers ?? [];
+  // Printed before the papers are signed and uploaded, the cover would call them all missing.
+  const cover: Sheet[] = papers.every(({ files }) => files > 0) ? ['checklist'] : [];
+  return print([...cover, ...papers.flatMap(({ sheet }) => sheet ?? []), 'details', 'whereabouts'], say(T.allSheets));
+}
 
 /** Why the minutes are being written. They are asked for before they would be printed with blanks. */
 const writing = ref<'alone' | 'to_print'>();

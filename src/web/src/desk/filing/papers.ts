@@ -34,7 +34,7 @@ const KNOWN: Readonly<Record<string, Partial<Paper>>> = {
   covenant: { sheet: 'covenant' },
   members: {
     name: said('当选名单', 'List of the elected'),
-    note: said('先在“业委会”里登记分工；主任签字', 'record the offices first; the head signs'),
+    note: said('分工空着的请手填；主任签字', 'write in missing offices; the head signs'),
     sheet: 'members',
   },
   pledges: { note: said('每位委员签名', 'signed by each member'), sheet: 'pledge_form' },

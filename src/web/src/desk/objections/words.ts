@@ -51,8 +51,8 @@ export const T = {
     'What you checked, what you found, and what happens next. No names, flats or phone numbers.',
   ),
   late: said(
-    '这条是会议公告以后提的，名册和名单已经不能改。请写明它最多牵涉多少人、多少面积：结果出来以后，用来判断会不会影响结果。不牵涉谁的票的，都填 0。',
-    'It came after the meeting was announced, when roll and candidates could no longer change. Say how many people and how much area it concerns at most: this shows later whether it could change the result. If it concerns nobody’s vote, write 0.',
+    '这条是会议公告以后提的，名册和名单已经不能改。不论是否成立，请写明它最多牵涉多少人、多少面积，让业主看到它会不会影响结果。不牵涉谁的票的，都填 0。',
+    'It came after the meeting was announced, when roll and candidates could no longer change. Upheld or not, say how many people and how much area it concerns at most: this shows whether it could change the result. If it concerns nobody’s vote, write 0.',
   ),
   people: said('最多牵涉几个人', 'People concerned, at most'),
   area: said('最多牵涉多少平方米', 'Square metres concerned, at most'),

@@ -52,9 +52,10 @@ export function useScans(path: { community: string; poll: string }, recorded: ()
       return { good: fate === 'valid', word: STATES[fate], flat: room(address), advice };
     } catch (reason) {
       const { code, status, message } = asRefused(reason);
-      return code === 'offline' || status === 429 || status >= 500
-        ? undefined
-        : { good: false, word: code === 'paper_returned' ? T.recordedBefore : T.refused, advice: said(message, message) };
+      if (code === 'offline' || status === 429 || status >= 500) return undefined;
+      const wasRecorded = code === 'paper_returned';
+      // A box also holds the envelopes that were recorded before they went in.
+      return { good: wasRecorded && Boolean(box), word: wasRecorded ? T.recordedBefore : T.refused, advice: said(message, message) };
     }
   }
 

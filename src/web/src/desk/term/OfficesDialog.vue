@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Sets who is director and deputy, and the dates of the term. */
-import { reactive, useId } from 'vue';
+import { reactive, useId, watch } from 'vue';
 import { say } from '../../base/lang.ts';
 import { api } from '../client.ts';
 import DayField from './DayField.vue';
@@ -20,6 +20,10 @@ const fields = reactive({
   deputies: listOfficeHolders('deputy'),
 });
 const id = useId();
+watch(
+  () => fields.director,
+  (director) => (fields.deputies = fields.deputies.filter((deputy) => deputy !== director)),
+);
 
 const submit = (): Promise<unknown> =>
   api.PUT('/api/v1/communities/{community}/terms/{term}', {
@@ -38,8 +42,8 @@ const submit = (): Promise<unknown> =>
     </div>
     <fieldset class="field">
       <legend>{{ say(T.deputies) }}</legend>
-      <label v-for="member in sittingMembers.filter((candidate) => candidate.id !== fields.director)" :key="member.id" class="tick">
-        <input v-model="fields.deputies" type="checkbox" :value="member.id" />{{ member.name }}
+      <label v-for="member in sittingMembers" :key="member.id" class="tick">
+        <input v-model="fields.deputies" type="checkbox" :value="member.id" :disabled="member.id === fields.director" />{{ member.name }}
       </label>
     </fieldset>
     <DayField v-if="!term.poll" v-model="fields.starts_on" :label="say(T.startsOn)" :wrong="wrong['starts_on']" />

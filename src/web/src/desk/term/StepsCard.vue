@@ -15,8 +15,8 @@ const SHOWN_AT_FIRST = 3;
 const { term, isAllowed } = defineProps<{ term: Term; isAllowed: IsAllowed }>();
 const emit = defineEmits<{ act: [Action] }>();
 const [place, route, router] = [usePlace(), useRoute(), useRouter()];
-// Changes that wait for confirmation have their own card above.
-const lines = computed(() => listTasks(place.community.value, ({ area, kind }) => area === 'term' && kind !== 'term_proposals'));
+// Changes that wait for confirmation have their own card above, and members are invited at their seats.
+const lines = computed(() => listTasks(place.community.value, ({ area, kind }) => area === 'term' && kind !== 'term_proposals' && kind !== 'invite_members'));
 const showsAll = ref(false);
 
 function findAction(task: Schema<'EstateTask'>): Action | undefined {

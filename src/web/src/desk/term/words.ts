@@ -28,7 +28,10 @@ export const T = {
   startsOn: said('任期的第一天', 'First day of the term'),
   endsOn: said('任期的最后一天', 'Last day of the term'),
   endsHint: said('以本小区的议事规则为准。', 'As the estate’s rules of procedure say.'),
-  endsProposed: said('系统先按最长任期填好了。议事规则定得短的，请改过来。', 'The longest term is filled in. Change it if the rules of procedure say less.'),
+  endsProposed: said(
+    '已按在这里通过的议事规则填好；没有写明或不合本地规定的，按法定的年限。请核对。',
+    'Filled in from the rules of procedure adopted here, or else from the law. Please check it.',
+  ),
   director: said('主任', 'Director'),
   deputies: said('副主任', 'Deputies'),
   otherMembers: said('其他委员', 'Other members'),

@@ -41,7 +41,7 @@ const AREA_ICONS: Readonly<Record<string, IconNode>> = {
   roll: FileSpreadsheet,
 };
 const KIND_ICONS: readonly (readonly [IconNode, readonly string[]])[] = [
-  [UserRoundPlus, ['chair_missing', 'member_missing', 'name_tellers', 'invite_director', 'invite_caretaker', 'fill_seat']],
+  [UserRoundPlus, ['chair_missing', 'member_missing', 'name_tellers', 'invite_director', 'invite_members', 'invite_caretaker', 'fill_seat']],
   [UserRound, ['claims', 'nominations', 'find_candidates', 'member_in_doubt']],
   [MessageSquareText, ['objections', 'list_comments']],
   [MessageSquareWarning, ['sms_out', 'sms_signature', 'failed_messages']],
@@ -51,7 +51,7 @@ const KIND_ICONS: readonly (readonly [IconNode, readonly string[]])[] = [
   [Send, ['deliveries', 'remind_voters']],
   [Mail, ['voter_requests', 'door_wishes', 'envelopes']],
   [Stamp, ['paper_seal']],
-  [Landmark, ['file_result', 'report_decision', 'record_filing', 'file_change']],
+  [Landmark, ['file_result', 'report_decision', 'record_answer', 'correct_filing', 'record_filing', 'file_change']],
   [KeyRound, ['return_papers', 'hand_over']],
 ];
 

@@ -31,7 +31,7 @@ const stops = computed(() =>
   stopsOf(poll).map((stop) => ({
     stop,
     at: dateOf(stop),
-    how: stop === poll.state ? ('here' as const) : reached(poll, stop) ? ('done' as const) : ('later' as const),
+    how: stop === poll.state && stop !== 'filed' ? ('here' as const) : reached(poll, stop) ? ('done' as const) : ('later' as const),
   })),
 );
 </script>

@@ -25,8 +25,9 @@ pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<
         report.add_text(format!("{label}：{}", if text.is_empty() { "＿＿＿＿＿＿＿＿" } else { text }));
     }
     report.add_heading("一、经过");
-    if let Some(ends) = poll.course.ends() {
-        report.add_text(format!("投票到 {} 为止。", source.format_time(ends)));
+    if let Some((meeting, ends)) = poll.course.announced().zip(poll.course.ends()) {
+        let [opens, ends] = [meeting.opens, ends].map(|at| source.format_time(at));
+        report.add_text(format!("公告的开始时间是 {opens}，投票到 {ends} 为止。下表是实际的时间。"));
     }
     let steps = polls::list_steps(ctx, poll, -1, i64::MAX)?;
     let has_reasons = steps.iter().any(|step| step.reason.is_some() || step.override_reason.is_some());
@@ -64,8 +65,12 @@ pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<
     report.add_heading("三、计票");
     let trustees = format_decrypting_trustees(ctx, source)?;
     if !trustees.is_empty() {
-        report
-            .add_text(format!("网上的票加密保存。截止后，计票受托人{trustees}用各自保管的钥匙解开合计，没有解开任何一张选票。"));
+        let secrecy = if turnout.electronic.people.saturating_add(turnout.assisted.people) == 1 {
+            "网上只有 1 人投票，合计就是这一张票"
+        } else {
+            "没有单独解开选票"
+        };
+        report.add_text(format!("网上的票加密保存。截止后，计票受托人{trustees}用各自保管的钥匙解开合计；{secrecy}。"));
     }
     add_paper_count(ctx, source, &mut report)?;
     report.add_heading("四、表决结果和决定");
@@ -110,7 +115,13 @@ fn add_paper_count(ctx: &mut Context<'_>, source: &SheetContext<'_>, report: &mu
         let paper::seals::BoxSeal { name, envelopes, .. } = sealed_box.seal;
         let status_text = if tellers.len() > 1 { "确认" } else { "登记，没有第二人确认" };
         let tellers = tellers.join("、");
-        report.add_text(format!("票箱“{name}”于{time}封箱，内有信封 {envelopes} 个，计入 {valid} 个。{tellers}{status_text}。"));
+        // An envelope that was recorded before it went into the box is not recorded again, so no box is known for it.
+        let fate = if u32::try_from(valid) == Ok(envelopes) {
+            format!("计入 {valid} 个")
+        } else {
+            format!("其中 {valid} 个在开箱以后登记为有效；截止以前登记过的不再登记，已经算在下面的合计里")
+        };
+        report.add_text(format!("票箱“{name}”于{time}封箱，内有信封 {envelopes} 个，{fate}。{tellers}{status_text}。"));
     }
     let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } = state.serials;
     report.add_text(format!(

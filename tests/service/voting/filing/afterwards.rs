@@ -1,0 +1,85 @@
+//! After a final result: the filing's deadline, the adopted rules, and the term that they set.
+
+use serde_json::{Value, json};
+
+use crate::accounts::offices::{read_first_row, supervise};
+use crate::stories;
+use crate::support::server::Server;
+use crate::upkeep::tasks::{find_task, read_list};
+use crate::voting::casting::world::Open;
+use crate::voting::opening::{Announced, DAY};
+
+/// A final result, for which all three owners adopted both texts.
+fn adopt_rules(server: &Server) -> Announced<'_> {
+    let calendar =
+        json!({ "utc_offset_minutes": 480, "years": (2020..2100).collect::<Vec<i16>>(), "holidays": [], "working_weekends": [] });
+    let calendar = json!({ "key": "calendar", "value": calendar, "basis": "A", "source": "试用" });
+    let items = json!([
+        { "type": "matter", "subject": "management_rules", "title": "是否通过管理规约", "text": "管理规约（草案）\n第一条 爱护公物。" },
+        { "type": "matter", "subject": "rules_of_procedure", "title": "是否通过议事规则", "text": "第一条 每届任期三年。" },
+    ]);
+    let mut open = Open::ruled(server, 3, &items, &[calendar]);
+    let teller = open.poll.appoints("teller");
+    (0..3).for_each(|voter| open.votes(&teller, voter, 0, 1));
+    open.ends(None);
+    open.opens();
+    open.step("publish-result").ok(200);
+    open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
+    open.poll
+}
+
+fn record(server: &Server, poll: &Announced<'_>, event: &str) {
+    let dealing = json!({ "event": event, "at": server.now().to_string(), "office": "南湖街道", "text": "见回执" });
+    poll.chair.post(&format!("{}/filing/dealings", poll.path), &dealing).ok(204);
+}
+
+/// The kind and the urgency of each task about the filing.
+fn list_filing_tasks(list: &Value) -> Vec<String> {
+    let kinds = ["report_decision", "record_answer", "correct_filing", "record_filing"];
+    let tasks = list["tasks"].as_array().unwrap().iter().filter(|task| kinds.iter().any(|kind| task["kind"] == *kind));
+    tasks.map(|task| format!("{} {}", task["kind"].as_str().unwrap(), task["urgency"].as_str().unwrap())).collect()
+}
+
+fn a_filing_that_was_handed_in_on_time_is_never_late(server: &Server) {
+    let mut poll = adopt_rules(server);
+    record(server, &poll, "handed_in");
+    poll.wait(server, 40 * DAY);
+    let read = || list_filing_tasks(&read_list(&poll.chair, &poll.community));
+    assert_eq!(read(), ["record_answer optional"]);
+    assert_eq!(list_filing_tasks(&read_first_row(server, &supervise(server, &poll.community))), [""; 0]);
+    record(server, &poll, "returned");
+    assert_eq!(read(), ["correct_filing soon"]);
+    record(server, &poll, "accepted");
+    assert_eq!(read(), ["record_filing soon"]);
+    poll.step("file", &json!({}));
+    assert_eq!(server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200)["late"], json!([]));
+}
+
+fn a_filing_that_was_refused_and_handed_in_again_too_late_is_late(server: &Server) {
+    let mut poll = adopt_rules(server);
+    record(server, &poll, "handed_in");
+    record(server, &poll, "refused");
+    poll.wait(server, 40 * DAY);
+    assert_eq!(list_filing_tasks(&read_list(&poll.chair, &poll.community)), ["report_decision overdue"]);
+    record(server, &poll, "handed_in");
+    assert_eq!(poll.step("file", &json!({}))["late"][0]["period"], "filing");
+}
+
+fn the_adopted_rules_are_ready_to_be_posted(server: &Server) {
+    let poll = adopt_rules(server);
+    find_task(&read_list(&poll.chair, &poll.community), "post_rules");
+    let board = format!("/api/v1/communities/{}/board", poll.community);
+    let read = || poll.chair.get(&format!("{board}/defaults")).ok(200)["adopted_rules"].take();
+    let mut entry = read();
+    let text = "第一条 每届任期三年。\n\n管理规约\n第一条 爱护公物。";
+    assert_eq!(entry, json!({ "title": "业主大会议事规则、管理规约", "text": text }));
+    entry["kind"] = json!("rules");
+    poll.chair.post(&board, &entry).ok(201);
+    assert!(read().is_null());
+}
+
+stories!(
+    a_filing_that_was_handed_in_on_time_is_never_late,
+    a_filing_that_was_refused_and_handed_in_again_too_late_is_late,
+    the_adopted_rules_are_ready_to_be_posted
+);
