@@ -286,6 +286,19 @@ pass("a restore excuses nothing else", build(asPublic, restoreList, restoreBoard
   [restored.checkpoint(2), "checkpoint_fork"],
   [restored.checkpoint(4), "checkpoint_fork"],
 ]);
+const inventRestore = (world) => {
+  world.leaves[2].digest = digest("other");
+  world.leaves.splice(2, 0, { type: "restore", at: hour(450), next: 2 });
+};
+pass("restore declared in front of a rewritten entry", build(asPublic, inventRestore), [
+  [open.checkpoint(3), "checkpoint_fork"],
+  [open.checkpoint(4), "checkpoint_fork"],
+]);
+pass("entry rewritten after a restore", build(asPublic, restoreBoard, (world) => (world.leaves[1].kind = "fund")), [
+  [restored.checkpoint(3), "checkpoint_fork"],
+]);
+const shorter = build(asPublic, restoreBoard, set({ leaf: { posted_at: hour(1000) } }), (world) => (world.leaves[2].at = hour(900)));
+pass("file saved before a restore", open, [[shorter.checkpoint(4), "newer"]]);
 const restoreOlder = (world) => {
   world.leaves[0] = { type: "start", at: hour(12), next: 3 };
   world.leaves.push({ type: "restore", at: hour(12), next: 1003 });
@@ -381,6 +394,7 @@ tamper("member unknown", accounts, replace("board/leaves.jsonl", '"start"}', '"s
 tamper("member left out", cancelled, replace("list/lines.jsonl", '"agent":null,', ""), "malformed");
 refuse("negative number", build(asPublic, withoutBoard, (world) => (world.end.joined = -1)), "malformed");
 refuse("cancelled with totals", build(asPublic, withoutBoard, (world) => (world.end.state = "cancelled")), "malformed");
+tamper("seal of another form", accounts, put("evidence.txt", KEY.sign("x\n")), "malformed");
 tamper("another key", accounts, replace("evidence.json", KEY.text, STRANGER.text), "signature");
 tamper("second signature", accounts, (files) => (files["evidence.txt"] += STRANGER.signLine("x\n")), "signature");
 tamper("end changed without the key", open, replace("list/end.txt", '"lapsed":1', '"lapsed":0'), "signature");

@@ -125,14 +125,18 @@ fn compare_checkpoint(head: &BoardHead, board: &CheckedBoard, made_at: i64) -> O
         let is_skipped = || {
             head.last_number < next && find_last_number(leaves.get(..position).unwrap_or_default()) < head.last_number
         };
+        // A real restore skips the numbers that it lost. So none can be declared in front of an entry that was rewritten.
+        let is_number_reused = || leaves.iter().skip(position).any(|later| later.entry_number() == Some(head.last_number));
         // A backup from before the log began has no start, so that even leaf 0 is a new one.
-        (position < size || at == board.proved_from) && (head.last_time <= at || is_skipped())
+        (position < size || at == board.proved_from) && (head.last_time < at || is_skipped()) && !is_number_reused()
     };
+    // After a restore, a newer board can have fewer leaves.
+    let is_ahead = size > leaves.len() || head.last_number > find_last_number(leaves);
     if BoardHead::find_earlier(&head.tree.origin, leaves, head.tree.size).as_ref() == Some(head) {
         Outcome::Included
     } else if leaves.iter().enumerate().any(explains) {
         Outcome::Lost
-    } else if size > leaves.len() && head.last_time.saturating_add(POSTING_MS) >= made_at {
+    } else if is_ahead && head.last_time.saturating_add(POSTING_MS) >= made_at {
         Outcome::Newer
     } else {
         Outcome::CheckpointFork

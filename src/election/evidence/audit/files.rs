@@ -9,7 +9,7 @@ use serde::de::DeserializeOwned;
 use super::{Check, EvidenceFault};
 use crate::crypto::hash::{Digest, Hasher};
 use crate::election::evidence::file::{self, Form, Manifest};
-use crate::election::evidence::parse_json;
+use crate::election::evidence::{parse_json, split_lines};
 use crate::election::log::note::{KeyKind, Note, NoteKey};
 use crate::election::record::container::{Container, ContainerFault, EntryFault};
 
@@ -73,6 +73,8 @@ impl<'c, R: Read + Seek> Files<'c, R> {
     pub(super) fn check_digests(&self) -> Result<(), EvidenceFault> {
         let expected = self.digest(file::MANIFEST).map(file::write_manifest_text);
         let note = self.read_note(file::MANIFEST_NOTE)?;
+        let is_of_form = split_lines(note.text()).is_some_and(|[format, digest]| format == file::FORMAT && digest.parse::<Digest>().is_ok());
+        Check::Malformed.require(is_of_form, file::MANIFEST_NOTE)?;
         Check::FileChanged.require(expected.as_deref() == Some(note.text()), file::MANIFEST)?;
         for (name, digest) in &self.manifest.files {
             Check::FileChanged.require(self.digest(name) == Some(*digest), name)?;
