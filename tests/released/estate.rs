@@ -137,7 +137,8 @@ impl<'s> Estate<'s> {
         assert!(table.contains("丁文华") && table.contains(VOTER.name), "{table}");
 
         // The seven stored lines have joined, and are proved from the upgrade on.
-        let end = self.verify_list(&self.chair.download(&self.path(&format!("{list}/evidence.zip"))), &stored_line, "/receipts/0");
+        let end =
+            self.verify_list(&self.chair.download(&self.path(&format!("{list}/evidence.zip"))), &stored_line, "/receipts/0");
         assert_eq!(json!([end["joined"], end["size"]]), json!([7, 9]));
         let parse = |time: &Value| time.as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_millisecond();
         assert_eq!(end["proved_from"], parse(&closed["signed_end"]["proved_from"]));

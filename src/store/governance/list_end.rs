@@ -32,13 +32,14 @@ pub(crate) fn set_entry(conn: &mut Connection, list: &str, entry: &str) -> Resul
     Ok(())
 }
 
-/// Notes the last line of every running list and petition. The boards' numbers must have jumped already.
+/// Notes the last line of every running list and petition, and of every draft, which may have been published after the backup.
+/// The boards' numbers must have jumped already.
 pub(in crate::store) fn add_restores(conn: &mut Connection) -> Result<()> {
     let insert = "INSERT INTO list_restores (list_id, next_number, kept) \
          SELECT named_lists.id, number_floors.last_entry + 1, \
              coalesce((SELECT max(number) FROM list_lines WHERE list_lines.list_id = named_lists.id), 0) \
          FROM named_lists JOIN number_floors ON number_floors.community_id = named_lists.community_id \
-         WHERE named_lists.state = 'published'";
+         WHERE named_lists.state IN ('draft', 'published')";
     diesel::sql_query(insert).execute(conn)?;
     Ok(())
 }

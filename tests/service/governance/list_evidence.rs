@@ -102,7 +102,10 @@ fn download_full(estate: &Estate<'_>, list: &str) -> Vec<u8> {
 fn every_line_has_a_receipt_and_the_full_form_is_counted_again(server: &Server) {
     let mut estate = Estate::new(server);
     let extent = json!([{ "building": "3", "stair": "1" }]);
-    let list = publish(&estate, &json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案", "extent": extent, "days": 3 }));
+    let list = publish(
+        &estate,
+        &json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案", "extent": extent, "days": 3 }),
+    );
     server.get(&estate.public(&format!("{list}/evidence.zip"))).problem(409, "list_not_closed");
     while estate.chair.get(&estate.path(&list)).ok(200)["state"] != "open" {
         estate.wait_days(2);
@@ -214,7 +217,10 @@ fn a_take_down_and_a_cancellation_leave_receipts_valid(server: &Server) {
     let public = download_public(&estate, &list);
     nowhere("the public form", &json!(unpack(&public)).to_string(), &[("text", "司马"), ("comment", "太贵")]);
     let found = verify(&public, None)["evidence"].take();
-    assert_eq!(json!([found["list"]["end"]["state"], found["list"]["end"]["totals"], found["board"]]), json!(["cancelled", null, null]));
+    assert_eq!(
+        json!([found["list"]["end"]["state"], found["list"]["end"]["totals"], found["board"]]),
+        json!(["cancelled", null, null])
+    );
     assert_eq!([judge(&public, &receipts[0]), judge(&download_full(&estate, &list), &receipts[1])], ["included"; 2]);
 }
 
@@ -239,7 +245,10 @@ fn a_petitions_evidence_is_for_its_initiator_and_supervisors(server: &Server) {
     nowhere("the initiator's file", &json!(unpack(&file)).to_string(), &[("silent neighbour", &petitions::name_of(105))]);
     let found = verify(&file, None)["evidence"].take();
     let totals = &found["list"]["end"]["totals"];
-    assert_eq!(json!([totals["answered"], totals["entitled"], found["board"]]), json!([counted(4, 40_000), counted(20, 120_000), null]));
+    assert_eq!(
+        json!([totals["answered"], totals["entitled"], found["board"]]),
+        json!([counted(4, 40_000), counted(20, 120_000), null])
+    );
     let table = estate.as_initiator("GET", &petition, "/table").text.replace(' ', "");
     assert!(table.contains(&text(&found["list"]["digest"])[..16]), "{table}");
     let staff_path = estate.path(&format!("petitions/{}/evidence.zip", petition.id));
@@ -268,11 +277,13 @@ fn a_petitions_evidence_is_for_its_initiator_and_supervisors(server: &Server) {
 
 fn a_petition_without_a_roll_is_counted_against_the_declared_totals(server: &Server) {
     let estate = petitions::Estate::new(server);
-    let declare = |room: u32, phone: u32| merge(petitions::owner(room), &json!({ "phone": petitions::phone_of(phone), "area": 9000 }));
+    let declare =
+        |room: u32, phone: u32| merge(petitions::owner(room), &json!({ "phone": petitions::phone_of(phone), "area": 9000 }));
     let request = json!({ "kind": "first_meeting", "entitled": counted(20, 200_000) });
     let petition = estate.open(&declare(101, 101), &petitions::phone_of(101), &request);
     // The second claims the initiator's flat, and the third withdraws.
-    let passes = [(101, 102), (103, 103)].map(|(room, phone)| estate.pass(&petition, &declare(room, phone), &petitions::phone_of(phone)));
+    let passes =
+        [(101, 102), (103, 103)].map(|(room, phone)| estate.pass(&petition, &declare(room, phone), &petitions::phone_of(phone)));
     let [doubled, _] = passes.each_ref().map(|pass| estate.signature("PUT", &petition, pass).ok(200)["receipt"].take());
     estate.signature("DELETE", &petition, &passes[1]).ok(200);
     estate.as_initiator("POST", &petition, "/hand-in").ok(204);
@@ -287,14 +298,16 @@ fn a_line_that_a_restore_lost_is_no_accusation() {
     let server = Server::of_the_program(None);
     let answer = json!({ "answers": [0] });
     let backup = server.folder().join("backup.db");
-    let (community, chair, list, kept, lost, next_line) = {
+    let (community, chair, [list, draft], kept, lost, next_line) = {
         let estate = Estate::new(&server);
         let list = publish(&estate, &survey());
         let kept = [101, 102].map(|room| enter(&estate, &list, room, &answer));
+        let draft = estate.draft(&survey());
         program(&["backup", "--database", server.database(), backup.to_str().unwrap()]).ok();
-        let lost = [103, 104].map(|room| enter(&estate, &list, room, &answer));
+        estate.step(&draft, "publish").ok(200);
+        let lost = [(&list, 103), (&list, 104), (&draft, 101)].map(|(list, room)| enter(&estate, list, room, &answer));
         let next_line = estate.line(&list, "3", 201, &answer);
-        (estate.community, estate.chair.login, list, kept, lost, next_line)
+        (estate.community, estate.chair.login, [list, draft], kept, lost, next_line)
     };
     let restored = format!("sqlite:{}", server.folder().join("restored.db").display());
     program(&["restore", "--database", &restored, backup.to_str().unwrap()]).ok();
@@ -310,6 +323,14 @@ fn a_line_that_a_restore_lost_is_no_accusation() {
     let file = to_zip(chair.get(&format!("{}/evidence.zip", path.replace("/v1/", "/v1/public/"))));
     let outcomes = [&kept[0], &kept[1], &lost[0], &lost[1], &later].map(|receipt| judge(&file, receipt));
     assert_eq!(outcomes, ["included", "receipt_fork", "lost", "lost", "receipt_fork"]);
+
+    // The backup has the other list as a draft.
+    ask_status(&server, &community, text(&lost[2]["note"])).problem(404, "not_found");
+    let path = path.replace(&list, &draft);
+    for step in ["publish", "close"] {
+        chair.request("POST", &format!("{path}/{step}")).send().ok(200);
+    }
+    assert_eq!(judge(&to_zip(chair.get(&format!("{path}/evidence.zip"))), &lost[2]), "lost");
 }
 
 stories!(

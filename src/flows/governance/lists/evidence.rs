@@ -2,12 +2,32 @@
 
 use crate::election::evidence::file::{Contents, FullListFiles, ListFiles};
 use crate::election::log::note::Note;
+use crate::election::time::MINUTE_MS;
 use crate::flows::accounts::audit::Action;
+use crate::flows::base::cache::Cached;
 use crate::flows::governance::board;
 use crate::flows::governance::lists::signed_end::{self, StoredEnd};
 use crate::flows::governance::lists::{self, NamedList, leaves, lines, table, trace};
 use crate::flows::voting::time_stamps;
 use crate::flows::{CommunityAccess, Context, Refusal, Result};
+use crate::store::Millis;
+
+/// A smaller file, of up to some 3,000 lines, is packed in a few milliseconds, and is always fresh.
+const MIN_CACHED_BYTES: usize = 128 << 10;
+
+/// A large public file. It is kept for a minute, because the board grows and time stamps arrive.
+struct PackedFile {
+    /// The list's version, which a take-down changes.
+    version: i64,
+    packed_at: Millis,
+    bytes: Vec<u8>,
+}
+
+impl Cached for PackedFile {
+    fn size_in_bytes(&self) -> usize {
+        self.bytes.len()
+    }
+}
 
 fn to_public_files(ctx: &mut Context<'_>, list: &NamedList, end: StoredEnd) -> Result<ListFiles> {
     let StoredEnd { opening, hashes, note, .. } = end;
@@ -18,13 +38,6 @@ fn to_public_files(ctx: &mut Context<'_>, list: &NamedList, end: StoredEnd) -> R
     Ok(ListFiles { opening, wording, hashes, end: note, stamp, full: None })
 }
 
-/// The list's part of the public file of its result. `None` if an older program ended the list.
-pub(crate) fn load_public_files(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<ListFiles>> {
-    let Some(end) = signed_end::find_end(ctx, id)? else { return Ok(None) };
-    let list = lists::load_public(ctx, community, id)?;
-    to_public_files(ctx, &list, end).map(Some)
-}
-
 fn load_end(ctx: &mut Context<'_>, list: &NamedList) -> Result<StoredEnd> {
     let refusal = if list.row.ended_at.is_some() { Refusal::ListWithoutEvidence } else { Refusal::ListNotClosed };
     Ok(signed_end::find_end(ctx, &list.row.id)?.ok_or(refusal)?)
@@ -32,15 +45,33 @@ fn load_end(ctx: &mut Context<'_>, list: &NamedList) -> Result<StoredEnd> {
 
 fn pack(ctx: &mut Context<'_>, list: &NamedList, end: StoredEnd, full: Option<FullListFiles>) -> Result<Vec<u8>> {
     let community = &list.row.community_id;
-    let board_files = end.entry_id.as_deref().map(|entry| board::evidence::load_board_files(ctx, community, entry)).transpose()?;
+    let board_files =
+        end.entry_id.as_deref().map(|entry| board::evidence::load_board_files(ctx, community, entry)).transpose()?;
     let list_files = ListFiles { full, ..to_public_files(ctx, list, end)? };
     board::evidence::pack(ctx, community, Contents { board: board_files, list: Some(list_files) })
 }
 
 /// The public form of a list that everybody may see. It decrypts nothing, and computes no tree of lines.
-pub(crate) fn pack_public_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<u8>> {
+pub(crate) fn load_public_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<u8>> {
+    let (id, version, now) = (&list.row.id, list.row.version, ctx.now);
+    if let Some(file) = ctx.cache.get::<PackedFile>(id)
+        && file.version == version
+        && (0..MINUTE_MS).contains(&now.saturating_sub(file.packed_at))
+    {
+        return Ok(file.bytes.clone());
+    }
     let end = load_end(ctx, list)?;
-    pack(ctx, list, end, None)
+    let bytes = pack(ctx, list, end, None)?;
+    if bytes.len() >= MIN_CACHED_BYTES {
+        ctx.cache.insert(id, PackedFile { version, packed_at: now, bytes: bytes.clone() });
+    }
+    Ok(bytes)
+}
+
+/// The public form, as the file of the list's result. `None` if an older program ended the list.
+pub(crate) fn find_result_file(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<Vec<u8>>> {
+    let list = lists::load_public(ctx, community, id)?;
+    list.figures.end.is_some().then(|| load_public_form(ctx, &list)).transpose()
 }
 
 /// The full form, with the lines as they are stored now. The caller must have checked the permission.

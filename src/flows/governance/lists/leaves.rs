@@ -38,7 +38,8 @@ pub(super) fn digest_wording(content: &Content) -> Result<Digest> {
 /// Leaf 0 of a published list.
 pub(super) fn build_opening(NamedList { row, content, figures }: &NamedList) -> Result<Opening> {
     let (opens_at, closes_at) = row.opens_at.zip(row.closes_at).ok_or(Fault::Impossible("the opening of a draft"))?;
-    let to_shape = |question: &Question| QuestionShape { options: question.options.len(), allows_several: question.allows_several };
+    let to_shape =
+        |question: &Question| QuestionShape { options: question.options.len(), allows_several: question.allows_several };
     Ok(Opening {
         list: row.id.clone(),
         purpose: row.purpose,
@@ -99,7 +100,12 @@ fn to_leaf(row: &LineRow, content: LineContent, salt: String, evidence: Option<&
         recorded_at: row.recorded_at,
         entered_by: row.entered_by.clone(),
         corrects,
-        sender: sender.map(|Sender { holder, name, phone, is_number_changed }| LineSender { holder, name, phone, is_number_changed }),
+        sender: sender.map(|Sender { holder, name, phone, is_number_changed }| LineSender {
+            holder,
+            name,
+            phone,
+            is_number_changed,
+        }),
         agent: evidence.and_then(|evidence| evidence.agent.clone()),
         scan,
         signature: evidence.and_then(|evidence| evidence.signature.as_ref()).map(|path| Digest::of(path.as_bytes())),

@@ -11,7 +11,7 @@ use crate::flows::governance::board::log::derive_signer;
 use crate::flows::governance::lists::lines::{self, LineContent, RankedLine};
 use crate::flows::governance::lists::signed_end::{self, StoredEnd};
 use crate::flows::governance::lists::{self, NamedList, leaves};
-use crate::flows::{Context, Refusal, Result, ResultExt as _};
+use crate::flows::{Context, Error, Refusal, Result, ResultExt as _};
 use crate::store::governance::named_list::{self, LineRow};
 
 /// A receipt, with what its holder needs to check it.
@@ -73,6 +73,8 @@ pub(crate) fn find_place(ctx: &mut Context<'_>, community: &str, encoded_note: &
     let note = note.filter(|note| signer.is_some_and(|signer| note.verify_by(signer.key()).is_ok()));
     let receipt = note.and_then(|note| LineReceipt::parse(note.text())).ok_or(Refusal::ReceiptUnknown)?;
     let list = lists::load_unchecked(ctx, community, &receipt.list)?;
+    // A restore can turn a list back into a draft.
+    list.row.published_at.ok_or(Error::NotFound)?;
     let restores = signed_end::list_restores(ctx, &list)?;
     if let Some(StoredEnd { opening, hashes, .. }) = signed_end::find_end(ctx, &list.row.id)? {
         let (opening, line) = (leaves::hash_opening(&opening)?, hashes.get(&receipt.number).copied());

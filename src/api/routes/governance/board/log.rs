@@ -92,10 +92,12 @@ fn show_board_log(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 async fn download_entry_evidence(call: Call, path: PathParams<EntryPath>) -> Answer {
     let zip_future = call.query_anonymous_value(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?.id;
-        let files = evidence::load_board_files(ctx, &community, &path.entry)?;
         let list_id = evidence::find_list(ctx, &community, &path.entry)?;
-        let list = list_id.map(|id| lists::evidence::load_public_files(ctx, &community, &id)).transpose()?.flatten();
-        Ok(evidence::pack(ctx, &community, Contents { board: Some(files), list })?)
+        if let Some(file) = list_id.map(|id| lists::evidence::find_result_file(ctx, &community, &id)).transpose()?.flatten() {
+            return Ok(file);
+        }
+        let files = evidence::load_board_files(ctx, &community, &path.entry)?;
+        Ok(evidence::pack(ctx, &community, Contents { board: Some(files), list: None })?)
     });
     Ok(reply::file("application/zip", "evidence.zip", &zip_future.await?))
 }

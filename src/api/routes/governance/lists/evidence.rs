@@ -1,7 +1,5 @@
 //! The `evidence.zip` of a list, and the place of a kept receipt.
 
-use std::sync::Arc;
-
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -10,43 +8,10 @@ use crate::api::routes::governance::lists::close_due_lists;
 use crate::api::views::lists::ListPath;
 use crate::api::{Answer, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes};
 use crate::assembly::list::{Purpose, State};
-use crate::election::time::MINUTE_MS;
+use crate::flows::Right;
 use crate::flows::accounts::access;
-use crate::flows::base::cache::{Cache, Cached};
 use crate::flows::governance::lists::receipts::{self, ReceiptPlace};
-use crate::flows::governance::lists::{self, NamedList, evidence};
-use crate::flows::{Context, Result, Right};
-use crate::store::Millis;
-
-/// A smaller file, of up to some 3,000 lines, is packed in a few milliseconds, and is always fresh.
-const MIN_CACHED_BYTES: usize = 128 << 10;
-
-/// A large public file. It is kept for a minute, because the board grows and time stamps arrive.
-struct PackedFile {
-    /// The list's version, which a take-down changes.
-    version: i64,
-    packed_at: Millis,
-    bytes: Vec<u8>,
-}
-
-impl Cached for PackedFile {
-    fn size_in_bytes(&self) -> usize {
-        self.bytes.len()
-    }
-}
-
-fn load_public_file(ctx: &mut Context<'_>, cache: &Cache, list: &NamedList) -> Result<Vec<u8>> {
-    let (id, version, now) = (&list.row.id, list.row.version, ctx.now);
-    let is_fresh = |file: &Arc<PackedFile>| file.version == version && (0..MINUTE_MS).contains(&now.saturating_sub(file.packed_at));
-    if let Some(file) = cache.get::<PackedFile>(id).filter(is_fresh) {
-        return Ok(file.bytes.clone());
-    }
-    let bytes = evidence::pack_public_form(ctx, list)?;
-    if bytes.len() >= MIN_CACHED_BYTES {
-        cache.insert(id, PackedFile { version, packed_at: now, bytes: bytes.clone() });
-    }
-    Ok(bytes)
-}
+use crate::flows::governance::lists::{self, evidence};
 
 /// What the service has in the place that a receipt names: from its rows while the list runs, and then from the signed end.
 #[derive(Serialize, ToSchema)]
@@ -86,10 +51,9 @@ pub(super) fn routes(router: &mut Router) {
     responses((status = 200, description = "A zip", body = Vec<u8>, content_type = "application/zip")))]
 async fn download_public_evidence(call: Call, path: PathParams<ListPath>) -> Answer {
     close_due_lists(&call, &path.community).await;
-    let service = call.shared_service();
     let file_future = call.query_anonymous_value(move |ctx| {
         let list = lists::load_public(ctx, &path.community, &path.list)?;
-        Ok(load_public_file(ctx, &service.caches().memory, &list)?)
+        Ok(evidence::load_public_form(ctx, &list)?)
     });
     Ok(reply::file("application/zip", "evidence.zip", &file_future.await?))
 }

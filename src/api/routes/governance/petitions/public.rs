@@ -159,7 +159,8 @@ impl SignatureStatus {
         let last_line = signing::find_own_line(ctx, petition, signer)?;
         let is_other_flat = last_line.as_ref().is_some_and(|line| signer.has_signed_for_other_flat(line));
         let has_signed = !is_other_flat && last_line.as_ref().is_some_and(signatures::is_signature);
-        let receipt = receipts::issue_receipts(ctx, &petition.list, last_line.as_slice(), &|_| true)?.pop().map(ListReceipt::from);
+        let receipt =
+            receipts::issue_receipts(ctx, &petition.list, last_line.as_slice(), &|_| true)?.pop().map(ListReceipt::from);
         let line = last_line.map(|line| LatestSignatureAction {
             units: convert_all(line.content.units),
             area: line.content.area,

@@ -299,7 +299,8 @@ impl PetitionDetails {
             readers: readers.map(|(name, at)| PetitionReader { name, at: to_rfc3339(at) }).collect(),
             has_supervisor: supervision::has_supervisor(ctx, petition)?,
             csv: if is_handed_in && !is_reduced { Some(table::load_table(ctx, &petition.list)?.csv) } else { None },
-            has_evidence: petition.list.figures.end.is_some() && (is_supervisor || evidence::is_open_to_initiator(ctx, petition)?),
+            has_evidence: petition.list.figures.end.is_some()
+                && (is_supervisor || evidence::is_open_to_initiator(ctx, petition)?),
         })
     }
 }

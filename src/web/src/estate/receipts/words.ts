@@ -6,7 +6,7 @@ export const T = {
   hold: said('微信里存不下来的，按住图片，选“保存图片”。', 'If it is not saved, as in WeChat, hold the picture and choose “save”.'),
   save: said('保存回执图片', 'Save the receipt'),
   check: said('核对这张回执', 'Check this receipt'),
-  scan: said('扫码查记录有没有被改。图上不写姓名，也不写选择。', 'Scan it to see whether the entry was changed. It shows no name and no choice.'),
+  scan: said('扫码查有没有被改 · 图上没有姓名和选择', 'Scan it to see whether the entry was changed. It shows no name and no choice.'),
   notDrawn: said('这部手机画不出图片，请点“核对这张回执”，收藏那一页。', 'This phone cannot draw the picture. Check the receipt, and bookmark that page.'),
   unsound: said(
     '这张回执和本页显示的内容对不上。请保存回执图片，给本页截屏，一起交给居委会或街道。',

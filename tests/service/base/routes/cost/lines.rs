@@ -25,7 +25,8 @@ pub(super) fn measure_next_line(server: &Server, meter: &Meter<'_>, earlier_line
     );
     execute(server, &copy_lines);
     meter.settle();
-    meter.measure("lists_enter_line", CIRCUMSTANCES, |index| drop(estate.enter(&estate.chair, &list, &door_lines[index]).ok(200)));
+    meter
+        .measure("lists_enter_line", CIRCUMSTANCES, |index| drop(estate.enter(&estate.chair, &list, &door_lines[index]).ok(200)));
     let pass = estate.pass("3", 103, 103);
     meter.measure("lists_add_own_line", CIRCUMSTANCES, |_| drop(estate.answer(&list, &pass, &answer).ok(200)));
 }
