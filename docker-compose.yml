@@ -62,6 +62,8 @@ x-yepiao: &yepiao
     YEPIAO_IDENTITY_URL:
     # The robot of a group chat that is told of trouble (docs/operate/alerts.md).
     YEPIAO_ALERT_URL:
+    # A time-stamp authority by RFC 3161 (docs/verify/stamps.md); without an address nothing is stamped.
+    YEPIAO_TSA_URL:
   secrets: [pgpass, yepiao.toml]
   depends_on:
     database: { condition: service_healthy }

@@ -670,6 +670,8 @@ paths:
                           - supervisor
                           - operator
                           - staff
+                          - director
+                          - committee_member
                         signer:
                           type: string
                           description: The body that signs a typed entry with `relayed_by`.
@@ -785,7 +787,7 @@ paths:
     get:
       tags:
       - notices
-      summary: Get a poster for the stairwells, with the QR code of the estate's page.
+      summary: Get a poster for the stairwells, with the QR code of the estate's page and the fingerprint of its key.
       operationId: notices_print_stair_poster
       parameters:
       - name: community
@@ -2562,6 +2564,47 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/lists/{list}/evidence.zip:
+    get:
+      tags:
+      - lists
+      summary: Download the full `evidence.zip` of a list that has ended.
+      description: |-
+        It also has the lines with names and answers, the voters and the table, so the verifiers count it again. The download is
+        recorded in the audit log.
+      operationId: lists_download_full_evidence
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: A zip
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
   /api/v1/communities/{community}/lists/{list}/households:
     get:
       tags:
@@ -3603,6 +3646,47 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/meetings/{meeting}/evidence:
+    get:
+      tags:
+      - meetings
+      summary: Download the full `evidence.zip` of a meeting whose resolutions are posted.
+      description: |-
+        It has their notice, the board's signed log, and the minutes and scans that the notice names. The access is recorded in the
+        audit log.
+      operationId: meetings_download_meeting_evidence
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: meeting
+        in: path
+        description: The meeting's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: A zip
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
   /api/v1/communities/{community}/meetings/{meeting}/minutes:
     get:
       tags:
@@ -3700,7 +3784,9 @@ paths:
       tags:
       - meetings
       summary: Post the resolutions of a meeting on the estate's board.
-      description: If any resolution has passed, a scan of the signed minutes is required. The minutes cannot be changed afterwards.
+      description: |-
+        If any resolution has passed, a scan of the signed minutes is required. The entry names the digests of the minutes and the
+        scans. The minutes cannot be changed afterwards.
       operationId: meetings_post_meeting_resolutions
       parameters:
       - name: community
@@ -4257,6 +4343,45 @@ paths:
             application/problem+json:
               schema:
                 $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/petitions/{petition}/evidence.zip:
+    get:
+      tags:
+      - petitions
+      summary: Download the `evidence.zip` of a petition that was handed in, as a supervisor.
+      description: It has the signers' names, so the initiator can see who has downloaded it.
+      operationId: petitions_download_petition_evidence
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: A zip
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
   /api/v1/communities/{community}/petitions/{petition}/table:
     get:
       tags:
@@ -4346,6 +4471,9 @@ paths:
                       properties:
                         id:
                           type: string
+                        never_began:
+                          type: boolean
+                          description: Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
                         state:
                           type: string
                           description: The poll's state.
@@ -7796,6 +7924,63 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/ObjectionListed'
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look:
+    post:
+      tags:
+      - objections
+      summary: Get when and how the ballots came that an objection denies.
+      description: |-
+        They are those of the objection's `flat`, or else of its `room`. Only supervisors may do this, and the access is recorded in the
+        audit log. For an objection that is not about a ballot, the response is `404`.
+      operationId: objections_look_at_ballots
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: objection
+        in: path
+        description: The objection's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        '200':
+          description: The flat's voters and their ballots
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ObjectedFlat'
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -17943,6 +18128,8 @@ paths:
                           - supervisor
                           - operator
                           - staff
+                          - director
+                          - committee_member
                         signer:
                           type: string
                           description: The body that signs a typed entry with `relayed_by`.
@@ -17962,6 +18149,73 @@ paths:
                   next:
                     type: string
                     description: '`cursor` for the next page; missing on the last page.'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/board/checkpoint:
+    get:
+      tags:
+      - public
+      summary: Get the estate's key and the newest checkpoint of its board.
+      operationId: public_show_board_checkpoint
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The signed head
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BoardCheckpoint'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/board/log:
+    get:
+      tags:
+      - public
+      summary: Get all leaves of the board's log, with their checkpoint.
+      description: An older checkpoint, such as the one on a printed notice, must follow from the first leaves.
+      operationId: public_show_board_log
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The log
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BoardLeaves'
         default:
           description: A problem
           headers:
@@ -18075,6 +18329,49 @@ paths:
                 type: string
                 format: binary
             application/pdf:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/board/{entry}/evidence:
+    get:
+      tags:
+      - public
+      summary: Download the public `evidence.zip` of an entry.
+      description: |-
+        It has the entry and the board's signed log. For the result of a named list it also has the list's signed end and the hashes
+        of its lines. `yepiao verify` and `/verify` check it.
+      operationId: public_download_entry_evidence
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: entry
+        in: path
+        description: The entry's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: A zip
+          content:
+            application/zip:
               schema:
                 type: string
                 format: binary
@@ -18504,6 +18801,55 @@ paths:
       responses:
         '204':
           description: Abandoned
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/initiator/petitions/{petition}/evidence.zip:
+    get:
+      tags:
+      - petitions
+      summary: Download the `evidence.zip` of your own petition, once it is handed in.
+      description: |-
+        It has what the roll says of everybody who signed or withdrew. So it is refused while `area_is_withheld` is true, and if you
+        removed more than ten signers; supervisors still get it.
+      operationId: petitions_download_own_evidence
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: petition
+        in: path
+        description: The petition's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The initiator's pass
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: A zip
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
         default:
           description: A problem
           headers:
@@ -19093,6 +19439,49 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/ListComments'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/lists/{list}/evidence.zip:
+    get:
+      tags:
+      - lists
+      summary: Download the public `evidence.zip` of a list that has ended.
+      description: |-
+        It has the signed end and the salted hashes of the lines, and with a result also its entry and the board's log. It shows
+        whether a kept receipt is included, and no name or answer.
+      operationId: lists_download_public_evidence
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: list
+        in: path
+        description: The list's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: A zip
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
         default:
           description: A problem
           headers:
@@ -19919,6 +20308,9 @@ paths:
                       properties:
                         id:
                           type: string
+                        never_began:
+                          type: boolean
+                          description: Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
                         state:
                           type: string
                           description: The poll's state.
@@ -19942,6 +20334,46 @@ paths:
                   next:
                     type: string
                     description: '`cursor` for the next page; missing on the last page.'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/receipt-status:
+    get:
+      tags:
+      - lists
+      summary: Look up the line that a receipt names.
+      description: This works for lists and petitions, also while they run. Compare the two hashes with those in the receipt.
+      operationId: lists_show_receipt_status
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The receipt's whole note, in base64url without padding
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The hashes in the receipt's place
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ListReceiptStatus'
         default:
           description: A problem
           headers:
@@ -21145,6 +21577,41 @@ paths:
                 $ref: '#/components/schemas/Problem'
       security:
       - {}
+  /api/v1/public/polls/{poll}/certificate.tsr:
+    get:
+      tags:
+      - counting
+      summary: Download the time stamp of `certificate.jws`.
+      description: It is the authority's reply by RFC 3161. Without one, the response is `404`.
+      operationId: counting_download_certificate_stamp
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: A time stamp
+          content:
+            application/timestamp-reply:
+              schema:
+                type: string
+                format: binary
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
   /api/v1/public/polls/{poll}/challenges:
     post:
       tags:
@@ -21859,6 +22326,41 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/ObjectionTaken'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/polls/{poll}/opening.tsr:
+    get:
+      tags:
+      - counting
+      summary: Download the time stamp of `opening.json`.
+      description: It is the authority's reply by RFC 3161. Without one, the response is `404`.
+      operationId: counting_download_opening_stamp
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: A time stamp
+          content:
+            application/timestamp-reply:
+              schema:
+                type: string
+                format: binary
         default:
           description: A problem
           headers:
@@ -22729,6 +23231,44 @@ paths:
                 $ref: '#/components/schemas/Problem'
       security:
       - {}
+  /api/v1/public/polls/{poll}/time-stamps:
+    get:
+      tags:
+      - counting
+      summary: Get the times of a poll's time stamps.
+      description: A poll has time stamps only where the operator has named an authority. They come a few seconds after the opening and the count.
+      operationId: counting_show_time_stamps
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The time stamps
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PollTimeStamps'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
   /api/v1/public/polls/{poll}/trackers/{code}:
     get:
       tags:
@@ -22867,6 +23407,50 @@ paths:
       responses:
         '204':
           description: Recorded
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/polls/{poll}/voters/{number}/extract:
+    get:
+      tags:
+      - counting
+      summary: Download the signed extract (参加证明) of a participant.
+      description: |-
+        It is a signed note that says that a ballot of this voter's flats was counted, and no more. `yepiao verify --extract` checks it
+        against the record. It is available for as long as the list of participants. For other voters the response is `404`.
+      operationId: counting_download_extract
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: number
+        in: path
+        description: The voter's number on the roll.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      responses:
+        '200':
+          description: A signed note
+          content:
+            text/plain:
+              schema:
+                type: string
         default:
           description: A problem
           headers:
@@ -24129,6 +24713,13 @@ components:
             $ref: '#/components/schemas/NewItem'
           description: The questions, in the order of the ballot.
           maxItems: 50
+        petition:
+          type:
+          - string
+          - 'null'
+          description: |-
+            The id of a petition that was handed in and that this poll answers. Its deadline then shapes the proposed days. If omitted,
+            a poll keeps the one that it has.
         text:
           type: string
           description: The poll's description. It can be empty.
@@ -24254,6 +24845,17 @@ components:
         stair:
           type: string
           description: The stairwell (单元). Empty if there is none.
+    AdoptedRules:
+      type: object
+      description: The rules that polls have adopted since rules were last posted, as one entry.
+      required:
+      - title
+      - text
+      properties:
+        text:
+          type: string
+        title:
+          type: string
     Advance:
       type: object
       description: The request body for a step that is allowed only after a legally required period has ended.
@@ -24550,6 +25152,29 @@ components:
           format: int64
           minimum: 0
       additionalProperties: false
+    BoardCheckpoint:
+      type: object
+      description: The signed head of an estate's board. `docs/verify/evidence.md` has the formats.
+      required:
+      - key
+      - fingerprint
+      - checkpoint
+      - proved_from
+      properties:
+        checkpoint:
+          type: string
+          description: A signed note.
+        fingerprint:
+          type: string
+          description: The key's fingerprint (小区印记), as it is printed on notices and on the poster for the stairs.
+          example: 3f2a 91c0 77be 04d1 a9e5
+        key:
+          type: string
+          description: The estate's public key. It also signs the receipts and the ends of lists.
+        proved_from:
+          type: string
+          format: date-time
+          description: From when on the board is proved. Older entries joined the log at this time.
     BoardContent:
       type: object
       description: The content of a board entry.
@@ -24606,6 +25231,8 @@ components:
       - relayed
       - street_signature
       properties:
+        adopted_rules:
+          $ref: '#/components/schemas/AdoptedRules'
         due_accounts:
           $ref: '#/components/schemas/BoardPeriod'
           description: The period whose accounts are due. Missing if none are.
@@ -24703,6 +25330,8 @@ components:
           - supervisor
           - operator
           - staff
+          - director
+          - committee_member
         remainder:
           $ref: '#/components/schemas/BoardFigures'
           description: What stays public of an entry that was taken down.
@@ -24747,6 +25376,20 @@ components:
         title:
           type: string
           description: Empty unless the service wrote it.
+    BoardLeaves:
+      type: object
+      description: The whole log of an estate's board.
+      required:
+      - head
+      - leaves
+      properties:
+        head:
+          $ref: '#/components/schemas/BoardCheckpoint'
+        leaves:
+          type: array
+          items:
+            type: string
+          description: The canonical JSON of each leaf that the checkpoint counts, oldest first.
     BoardPeriod:
       type: object
       description: A range of dates in the estate's time zone. Both ends are included.
@@ -26710,6 +27353,9 @@ components:
         id:
           type: string
           description: The id that the client sent.
+        receipt:
+          $ref: '#/components/schemas/ListReceipt'
+          description: The receipt, which the owner can also fetch with a pass.
         told:
           type: boolean
           description: Whether this request queued an SMS to the owner.
@@ -26811,6 +27457,9 @@ components:
           description: When the voting ends. Missing until the date is announced.
         id:
           type: string
+        never_began:
+          type: boolean
+          description: Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
         state:
           type: string
           enum:
@@ -27019,6 +27668,9 @@ components:
           type: string
           format: date
           description: The day in the estate's time zone.
+        voting_years:
+          $ref: '#/components/schemas/VotingYears'
+          description: Missing unless the caller may begin a poll.
     ExposedVoters:
       type: object
       description: A group of voters whose votes are added up into one total.
@@ -28003,6 +28655,8 @@ components:
           - supervisor
           - operator
           - staff
+          - director
+          - committee_member
         taken_down:
           $ref: '#/components/schemas/TakeDownMark'
           description: Says who took the text down, and when.
@@ -28802,6 +29456,68 @@ components:
         skipped:
           $ref: '#/components/schemas/Counted'
           description: The voters who responded to the list but skipped this question.
+    ListReceipt:
+      type: object
+      description: The signed receipt (回执) for a line. Only a receipt that its owner keeps binds the service.
+      required:
+      - number
+      - note
+      - key
+      properties:
+        key:
+          type: string
+          description: The estate's public key, which signed it.
+        line:
+          type: string
+          description: The canonical JSON whose leaf hash is in the note. Present only for a line that this reply shows anyway.
+        note:
+          type: string
+          description: A signed note that shows no answer and no flat. `yepiao verify --receipt` and `/verify` take it.
+        number:
+          type: integer
+          format: int64
+          description: The line's number in its list, from 1.
+    ListReceiptStatus:
+      type: object
+      description: 'What the service has in the place that a receipt names: from its rows while the list runs, and then from the signed end.'
+      required:
+      - title
+      - purpose
+      - state
+      - has_public_file
+      - opening
+      - restores
+      properties:
+        has_public_file:
+          type: boolean
+          description: Whether the list's public `evidence.zip` exists. It proves more than this reply, which is not signed.
+        line:
+          type: string
+          description: The hash of the line with the receipt's number, in hexadecimal. Missing if there is no such line.
+        opening:
+          type: string
+          description: The hash of leaf 0, in hexadecimal.
+        purpose:
+          type: string
+          enum:
+          - opinion
+          - comments
+          - petition
+          - signed_vote
+        restores:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListRestore'
+        state:
+          type: string
+          enum:
+          - draft
+          - published
+          - open
+          - closed
+          - cancelled
+        title:
+          type: string
     ListRemark:
       type: object
       description: A free-text comment by an owner.
@@ -28817,6 +29533,21 @@ components:
           type: string
           maxLength: 1000
       additionalProperties: false
+    ListRestore:
+      type: object
+      description: A restore from a backup while the list ran.
+      required:
+      - at
+      - kept
+      properties:
+        at:
+          type: integer
+          format: int64
+          description: When, in milliseconds since 1970, as in the signed end.
+        kept:
+          type: integer
+          format: int64
+          description: The number of the last line in the backup. Those that came between the backup and `at` are lost.
     ListScan:
       type: object
       description: A scan of a signed sheet or of a proxy's mandate.
@@ -28867,6 +29598,20 @@ components:
           format: int64
           description: The cost that the list's text names, in fen (0.01 yuan). Missing if it names none, or leaves any doubt.
           minimum: 0
+    ListSignedEnd:
+      type: object
+      description: The signed tally with which a list or petition ended.
+      required:
+      - digest
+      - proved_from
+      properties:
+        digest:
+          type: string
+          description: SHA-256 of the signed text.
+        proved_from:
+          type: string
+          format: date-time
+          description: 'From when changes would show: the publication, or the upgrade if a program before 0.4.0 published it.'
     ListTable:
       type: object
       description: The voters with a valid response, in the order of the roll.
@@ -29464,6 +30209,7 @@ components:
           - choose_company
           - post_rules
           - post_settlement
+          - follow_decision
         law:
           $ref: '#/components/schemas/Citation'
     MeetingMember:
@@ -29901,6 +30647,11 @@ components:
           - supervisor
           - operator
           - staff
+          - director
+          - committee_member
+        signed_end:
+          $ref: '#/components/schemas/ListSignedEnd'
+          description: Present once it has ended, unless a program before 0.4.0 ended it. There is then an `evidence.zip`.
         state:
           type: string
           description: A list stays `open` after `closes_at`, until the staff close it or `entry_ends_at` is reached.
@@ -30953,6 +31704,11 @@ components:
           description: Phone number or another way to reach the objector. Stored encrypted.
           maxLength: 100
           minLength: 1
+        flat:
+          oneOf:
+          - $ref: '#/components/schemas/Unit'
+            description: The flat that the objection is about, if it is not named by `room`. Stored encrypted.
+          - type: 'null'
         name:
           type: string
           description: The objector's name (姓名). Stored encrypted, and published masked, like `王**`.
@@ -31075,7 +31831,9 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/NewCosigner'
-          description: Independent parties that monitor and cosign the public log.
+          description: |-
+            Independent parties that are to cosign the public log. The service collects no cosignatures, so the audit of its record
+            remarks on each party that is named here.
           maxItems: 8
         extend_until:
           type: string
@@ -32056,6 +32814,8 @@ components:
           - supervisor
           - operator
           - staff
+          - director
+          - committee_member
         warnings:
           type: array
           items:
@@ -32086,6 +32846,70 @@ components:
           $ref: '#/components/schemas/Days'
           description: First and last day of the period that the notice is about.
       additionalProperties: false
+    ObjectedBallot:
+      type: object
+      description: When and how a ballot came. Nobody knows its choices.
+      required:
+      - at
+      - channel
+      - level
+      - witnesses
+      - stands
+      properties:
+        at:
+          type: string
+          format: date-time
+          description: To the minute. For a paper, the time at which the tellers entered its envelope.
+        channel:
+          type: string
+          enum:
+          - electronic
+          - paper
+          - assisted
+        level:
+          type: string
+          description: How the voter was recognised.
+          enum:
+          - sms
+          - witness
+          - official
+          - digits
+        stands:
+          type: boolean
+          description: False if the ballot is void, or another one took its place.
+        witnesses:
+          type: array
+          items:
+            type: string
+          description: The names of the witnesses. For a paper, the teller who entered it.
+    ObjectedFlat:
+      type: object
+      description: The ballots of the flat that an objection is about.
+      required:
+      - voters
+      properties:
+        voters:
+          type: array
+          items:
+            $ref: '#/components/schemas/ObjectedVoter'
+          description: The flat's voters. Empty if the poll's roll does not have the flat.
+    ObjectedVoter:
+      type: object
+      description: A voter, and how the ballots in their name came.
+      required:
+      - voter
+      - ballots
+      properties:
+        ballots:
+          type: array
+          items:
+            $ref: '#/components/schemas/ObjectedBallot'
+          description: Oldest first.
+        extract:
+          type: string
+          description: The signed extract (参加证明), if the result is published and a ballot of this voter was counted.
+        voter:
+          $ref: '#/components/schemas/RollVoter'
     ObjectionListed:
       allOf:
       - $ref: '#/components/schemas/ObjectionShown'
@@ -32113,6 +32937,9 @@ components:
       properties:
         contact:
           type: string
+        flat:
+          $ref: '#/components/schemas/Address'
+          description: The flat that the objection is about, if the objector named one apart from `room`.
         name:
           type: string
         room:
@@ -32453,6 +33280,7 @@ components:
           - choose_company
           - post_rules
           - post_settlement
+          - follow_decision
         law:
           $ref: '#/components/schemas/Citation'
         subject:
@@ -32842,6 +33670,7 @@ components:
       - units
       - area
       - comments
+      - receipts
       - left_out
       properties:
         area:
@@ -32860,6 +33689,13 @@ components:
         line:
           $ref: '#/components/schemas/OwnLine'
           description: The latest response, even if a co-owner or the staff entered it.
+        receipts:
+          type: array
+          items:
+            $ref: '#/components/schemas/ListReceipt'
+          description: |-
+            A receipt for each of the voter's lines, oldest first, also for those that the staff entered. Empty if a program before
+            0.4.0 ended the list.
         units:
           type: array
           items:
@@ -32961,6 +33797,9 @@ components:
         line:
           $ref: '#/components/schemas/OwnSignatureLine'
           description: The owner's latest signature or withdrawal.
+        receipt:
+          $ref: '#/components/schemas/ListReceipt'
+          description: The receipt for `line`. Missing if the petition was abandoned, or handed in under a program before 0.4.0.
         signed:
           type: boolean
         signed_for_other_flat:
@@ -33844,6 +34683,9 @@ components:
           description: |-
             The number and area of the signers. Until the petition is handed in, only the initiator and supervisors get it, because
             changes in the total area would reveal who signed.
+        signed_end:
+          $ref: '#/components/schemas/ListSignedEnd'
+          description: Present once it is handed in, unless that was under a program before 0.4.0.
         signers:
           type: integer
           format: int64
@@ -33901,6 +34743,7 @@ components:
       - doubtful_withdrawals
       - readers
       - has_supervisor
+      - has_evidence
       properties:
         check:
           $ref: '#/components/schemas/PetitionCheck'
@@ -33917,6 +34760,9 @@ components:
           items:
             $ref: '#/components/schemas/DoubtfulWithdrawal'
           description: The initiator can enter these signatures again, after asking the owners.
+        has_evidence:
+          type: boolean
+          description: Whether the caller can download `evidence.zip`.
         has_supervisor:
           type: boolean
           description: Whether the estate has a supervisor, who can see the petition in the staff pages.
@@ -34637,6 +35483,8 @@ components:
           - supervisor
           - operator
           - staff
+          - director
+          - committee_member
         revote_of:
           type: string
           description: If this is a re-vote, the id of the poll that ended in a tie.
@@ -34678,6 +35526,30 @@ components:
           type: string
         title:
           type: string
+    PollTimeStamp:
+      type: object
+      description: The statement of a time stamp. The service has not checked the authority's signature.
+      required:
+      - digest
+      - time
+      properties:
+        digest:
+          type: string
+          description: SHA-256 of the file, hexadecimal.
+        time:
+          type: string
+          format: date-time
+          description: The authority's time.
+    PollTimeStamps:
+      type: object
+      description: The time stamps that a poll has got so far.
+      properties:
+        certificate:
+          $ref: '#/components/schemas/PollTimeStamp'
+          description: The stamp of `certificate.jws`.
+        opening:
+          $ref: '#/components/schemas/PollTimeStamp'
+          description: The stamp of `opening.json`.
     PollWork:
       type: object
       description: The caller's pending tasks in a poll.
@@ -35212,6 +36084,8 @@ components:
           - supervisor
           - operator
           - staff
+          - director
+          - committee_member
         window:
           $ref: '#/components/schemas/Days'
     PublicPetitions:
@@ -35269,6 +36143,9 @@ components:
             format: int64
             description: How many receipts for lost ballots were submitted. Missing if there are none.
             minimum: 0
+          never_began:
+            type: boolean
+            description: Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
           nomination_ends:
             type: string
             format: date-time
@@ -35390,6 +36267,8 @@ components:
           - supervisor
           - operator
           - staff
+          - director
+          - committee_member
     QuestionRow:
       allOf:
       - $ref: '#/components/schemas/At'
@@ -35598,6 +36477,8 @@ components:
           - supervisor
           - operator
           - staff
+          - director
+          - committee_member
         signer:
           type: string
           enum:
@@ -36355,6 +37236,9 @@ components:
         note:
           $ref: '#/components/schemas/Words'
           description: What it waits for, in a line.
+        petition:
+          type: string
+          description: The id of the petition that it answers.
         stage:
           type: integer
           description: How many of its `stages` it has reached.
@@ -37397,6 +38281,8 @@ components:
           - supervisor
           - operator
           - staff
+          - director
+          - committee_member
         state:
           type: string
           description: The poll's state after the step.
@@ -37499,7 +38385,7 @@ components:
           type: string
           description: |-
             `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`, `nomination_runs`, `namesakes`, `unreachable`,
-            `seats_changed`,
+            `seats_changed`, `petition_limit`, `candidate_trustee`,
             `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`, `group_limit`, `no_https`, `single_trustee`,
             `no_spare_trustee`, `undelivered`, `unreached`, `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be added.
         due:
@@ -37704,6 +38590,8 @@ components:
           - supervisor
           - operator
           - staff
+          - director
+          - committee_member
         ground:
           type: string
           description: Missing if none was given.
@@ -37727,6 +38615,10 @@ components:
           - text
           - everything
           - replaced
+        staff_undo_until:
+          type: string
+          format: date-time
+          description: When `chair` and `member` leave `undoable_by`. Missing if they are not in it.
         undoable_by:
           type: array
           items:
@@ -37737,6 +38629,8 @@ components:
             - supervisor
             - operator
             - staff
+            - director
+            - committee_member
           description: The roles that can undo it now. A supervisor or operator who is also chair or member counts as that.
         undone:
           type: boolean
@@ -37990,6 +38884,7 @@ components:
           - choose_company
           - post_rules
           - post_settlement
+          - follow_decision
         event:
           type: string
           description: The id of the event that caused the duty. Such a duty stays in the list until the committee marks it as done.
@@ -39091,6 +39986,19 @@ components:
           description: 'The minimum turnout for a valid vote: two thirds of the people and two thirds of the area.'
         took_part:
           $ref: '#/components/schemas/Counted'
+    VotingYears:
+      type: object
+      description: The year in which the owners would vote on a poll that is begun today, for its title.
+      required:
+      - election
+      - other
+      properties:
+        election:
+          type: integer
+          format: int32
+        other:
+          type: integer
+          format: int32
     WantedPaper:
       type: object
       description: A voter who gets a paper.

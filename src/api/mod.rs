@@ -23,7 +23,7 @@ mod views;
 
 pub(crate) use background::backups::BackupFolder;
 pub(crate) use background::backups::room::describe_lack_of_room;
-pub(crate) use outside::gateway::AlertWebhook;
+pub(crate) use outside::gateway::{AlertWebhook, StampAuthority};
 pub(crate) use outside::gateway::{Provider, ProviderSettings, SmsFault, SmsFinding, SmsLevel, SmsSender};
 pub use outside::gateway::{Sms, SmsTemplates, Way};
 pub use outside::identity::check_identity;

@@ -10,7 +10,7 @@ use actix_web::dev::{ServerHandle, Service as _};
 use actix_web::{App, HttpServer, web};
 
 use crate::api::background::ballot_queue::BallotQueue;
-use crate::api::background::{alerts, backups, counting, schedule};
+use crate::api::background::{alerts, backups, counting, schedule, time_stamps};
 use crate::api::http::middleware;
 use crate::api::outside::gateway::SenderThreads;
 use crate::api::routes;
@@ -45,6 +45,7 @@ impl Service {
                 drop(actix_web::rt::spawn(counting::watch(service.clone())));
                 drop(actix_web::rt::spawn(backups::save_checkpoints(service.clone())));
                 drop(actix_web::rt::spawn(alerts::watch(service.clone())));
+                drop(actix_web::rt::spawn(time_stamps::fetch_due_stamps(service.clone())));
                 let sms_workers = SenderThreads::start(&service)?;
                 let builder = HttpServer::new(move || {
                     App::new()

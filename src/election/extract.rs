@@ -73,6 +73,11 @@ impl Extract {
         let lines: Vec<&str> = text.split('\n').collect();
         let [FIRST_LINE, origin, certificate, voter, flats, STATEMENT, ""] = lines[..] else { return None };
         let Count(voter) = voter.parse().ok()?;
-        Some(Self { origin: origin.to_owned(), certificate: certificate.parse().ok()?, voter, flats: from_jcs(flats.as_bytes()).ok()? })
+        Some(Self {
+            origin: origin.to_owned(),
+            certificate: certificate.parse().ok()?,
+            voter,
+            flats: from_jcs(flats.as_bytes()).ok()?,
+        })
     }
 }

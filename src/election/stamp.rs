@@ -49,7 +49,8 @@ pub(crate) enum StampFault {
 /// checked alone. It has no nonce, because an older stamp of the same digest would prove more, not less.
 #[cfg(feature = "service")]
 pub(crate) fn build_request(digest: Digest) -> Vec<u8> {
-    let parts: [&[u8]; 5] = [b"\x30\x39\x02\x01\x01\x30\x31\x30\x0d\x06\x09", SHA_256, b"\x05\x00\x04\x20", &digest.0, b"\x01\x01\xff"];
+    let parts: [&[u8]; 5] =
+        [b"\x30\x39\x02\x01\x01\x30\x31\x30\x0d\x06\x09", SHA_256, b"\x05\x00\x04\x20", &digest.0, b"\x01\x01\xff"];
     parts.concat()
 }
 
@@ -155,7 +156,10 @@ mod tests {
     #[test]
     fn replies_of_openssl_are_read_or_refused_by_name() {
         let (vectors, digest) = load_vectors();
-        assert_eq!(Stamp::open(&decode(&vectors["reply"]), digest), Ok(Stamp { digest, time: vectors["time"].as_i64().unwrap() }));
+        assert_eq!(
+            Stamp::open(&decode(&vectors["reply"]), digest),
+            Ok(Stamp { digest, time: vectors["time"].as_i64().unwrap() })
+        );
         for case in vectors["refused"].as_array().unwrap() {
             let fault = match Stamp::open(&decode(&case["reply"]), digest).unwrap_err() {
                 StampFault::Form => "form",

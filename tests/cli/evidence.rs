@@ -179,7 +179,8 @@ fn a_link_stands_for_its_note_and_other_input_is_not_ignored() {
     let answer = folder.verify_as_json(&["--receipt", link, "--checkpoint", "kept"]);
     assert_eq!([&answer["kept"][0]["kind"], &answer["kept"][1]["kind"], &answer["verdict"]], ["receipt", "checkpoint", "valid"]);
     folder.put("words", b"hello");
-    for (arguments, complaint) in [(["--receipt", "words"], "no receipt or head"), (["--against", "kept"], "--against: not for")] {
+    for (arguments, complaint) in [(["--receipt", "words"], "no receipt or head"), (["--against", "kept"], "--against: not for")]
+    {
         let (code, text) = folder.verify(&[&arguments[..], &["--lang", "en"]].concat());
         assert_eq!(code, 2);
         assert_has(&text, &[complaint]);

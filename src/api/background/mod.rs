@@ -1,4 +1,4 @@
-//! Work that runs outside a request: the ballot queue, counting, timers, backups, checks and alerts.
+//! Work that runs outside a request: the ballot queue, counting, timers, backups, checks, alerts and time stamps.
 
 pub(super) mod alerts;
 pub(super) mod backups;
@@ -7,3 +7,4 @@ pub(crate) mod checks;
 pub(super) mod counting;
 pub(super) mod disk;
 pub(super) mod schedule;
+pub(super) mod time_stamps;

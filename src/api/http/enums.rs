@@ -103,6 +103,7 @@ inline_schemas!(
     crate::assembly::term::Standing,
     crate::assembly::petition::PetitionKind,
     crate::assembly::duties::Measure,
+    election::channels::line::Channel,
     election::log::opening::Maker,
     election::outcome::CommitteeVerdict,
     election::outcome::Majority,

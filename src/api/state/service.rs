@@ -9,7 +9,6 @@ use chacha20::ChaCha20Rng;
 use tokio::sync::Semaphore;
 use zeroize::Zeroizing;
 
-use crate::api::AlertWebhook;
 use crate::api::background::backups::BackupFolder;
 use crate::api::background::checks::ReportCache;
 use crate::api::background::schedule;
@@ -27,6 +26,7 @@ use crate::api::state::tour::Tour;
 use crate::api::state::uploads::Uploads;
 use crate::api::state::write_queue::{WritePermit, WriteQueue};
 use crate::api::state::{transaction, urls};
+use crate::api::{AlertWebhook, StampAuthority};
 use crate::assembly::message::set::TemplateSet;
 use crate::election::log::note::Note;
 use crate::election::rules::HolidayTable;
@@ -200,6 +200,7 @@ pub struct Service {
     https_ca_file: Option<PathBuf>,
     reports: ReportCache,
     alert_webhook: Option<AlertWebhook>,
+    stamp_authority: Option<StampAuthority>,
     has_test_secrets: bool,
     /// The guided tour. It is set only in `yepiao demo`.
     tour: Option<Arc<Tour>>,
@@ -275,6 +276,11 @@ impl Service {
     /// The limits on SMS and files that the options set.
     pub(in crate::api) const fn budget_limits(&self) -> budgets::Limits {
         self.budget_limits
+    }
+
+    /// Sets who is asked for time stamps.
+    pub(crate) fn with_stamp_authority(self, stamp_authority: Option<StampAuthority>) -> Self {
+        Self { stamp_authority, ..self }
     }
 
     /// Sets where bad findings are posted.
@@ -382,6 +388,7 @@ impl Service {
             https_ca_file: None,
             reports: ReportCache::default(),
             alert_webhook: None,
+            stamp_authority: None,
             has_test_secrets: secrets.is_test,
             tour: None,
             public_url: settings.public_url,
@@ -390,6 +397,7 @@ impl Service {
             handles_signals: settings.signals,
         };
         service.check_clock(false)?;
+        service.run_flow(|ctx| Ok(store::governance::board_mark::date_all(ctx.conn, ctx.now)?))?;
         Ok(service)
     }
 
@@ -679,6 +687,10 @@ impl Service {
 
     pub(in crate::api) fn https_ca_file(&self) -> Option<&Path> {
         self.https_ca_file.as_deref()
+    }
+
+    pub(in crate::api) const fn stamp_authority(&self) -> Option<&StampAuthority> {
+        self.stamp_authority.as_ref()
     }
 
     pub(in crate::api) const fn alert_webhook(&self) -> Option<&AlertWebhook> {

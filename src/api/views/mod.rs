@@ -7,6 +7,7 @@ pub(super) mod lists;
 pub(super) mod offices;
 pub(super) mod plan;
 pub(super) mod polls;
+pub(super) mod receipts;
 pub(super) mod rolls;
 pub(super) mod shares;
 pub(super) mod staff_codes;

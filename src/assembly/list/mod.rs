@@ -19,7 +19,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::assembly::convener::Convener;
 use crate::assembly::plan::{add_days, lengthen_for_holidays};
-pub(crate) use crate::election::evidence::count::{Answer, Line, QuestionTotals, Signer, Source, Status, Totals, Way, decide, rank};
+pub(crate) use crate::election::evidence::count::{
+    Answer, Line, QuestionTotals, Signer, Source, Status, Totals, Way, decide, rank,
+};
 pub(crate) use crate::election::evidence::list::Purpose;
 use crate::election::outcome::Subject;
 use crate::election::package::{Annex, Part};

@@ -60,6 +60,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         is_running: false,
         is_brief: false,
         has_alert_webhook: super::alerts::read_webhook(matches).map(|webhook| webhook.is_some()),
+        has_stamp_authority: super::time_stamps::read_authority(matches).map(|authority| authority.is_some()),
         may_connect: matches.get_flag("online"),
         public_url: options::public_url(matches),
         https_ca_file: https_ca_file.as_deref(),

@@ -18,6 +18,7 @@ mod secrets;
 mod serve;
 mod setup;
 mod sms;
+mod time_stamps;
 
 use clap::{ArgMatches, Command};
 

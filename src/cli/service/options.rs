@@ -129,6 +129,7 @@ pub(super) fn with_service(command: Command, lang: Language) -> Command {
         )
         .arg(backup_dir_arg(lang))
         .arg(super::alerts::url_arg(lang))
+        .arg(super::time_stamps::url_arg(lang))
         .arg(Arg::new("https-ca-file").long("https-ca-file").env("YEPIAO_HTTPS_CA_FILE").value_name("FILE").help(lang.pick(
             "检查公开网址的证书时，另外信任这个文件（PEM）里的签发机构",
             "authorities (PEM) to trust as well when the certificate of the public address is checked",

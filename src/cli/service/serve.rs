@@ -76,7 +76,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let service = super::sms::connect_provider(service, matches, lang)?;
     let service = service.with_backup_folder(options::backup_folder(matches)).with_https_ca_file(options::https_ca_file(matches));
     let alert_webhook = super::alerts::read_webhook(matches).map_err(|words| super::alerts::describe_fault(&words, lang))?;
-    let service = service.with_alert_webhook(alert_webhook);
+    let authority = super::time_stamps::read_authority(matches).map_err(|words| super::alerts::describe_fault(&words, lang))?;
+    let service = service.with_alert_webhook(alert_webhook).with_stamp_authority(authority);
     let cache_bytes = matches.get_one::<u64>("cache-mib").map_or(DEFAULT_CACHE_BYTES, |mib| mib.saturating_mul(1 << 20));
     let service = service.with_cache_bytes(cache_bytes);
     let running_service = service.start(listen_address).map_err(|fault| describe_start_fault(&fault, lang))?;

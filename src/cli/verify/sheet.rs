@@ -22,7 +22,8 @@ const MAX_NAME_LEN: usize = 60;
 /// The most rows of figures on the page. With more, the type would be too small to read.
 const MAX_ROWS: usize = 30;
 /// The sizes of type in points, each with the columns of a line and the lines that fit beside head, headings and foot.
-const TYPE_SIZES: [(&str, usize, usize); 5] = [("10.5", 94, 27), ("9.5", 104, 33), ("8.5", 116, 39), ("7.5", 132, 47), ("6.5", 152, 57)];
+const TYPE_SIZES: [(&str, usize, usize); 5] =
+    [("10.5", 94, 27), ("9.5", 104, 33), ("8.5", 116, 39), ("7.5", 132, 47), ("6.5", 152, 57)];
 /// The columns that a term takes beside its text.
 const TERM_COLUMNS: usize = 24;
 const SMALLEST_TYPE: &str = "5.5";
@@ -161,7 +162,10 @@ impl Sheet {
         lines.extend(self.codes.iter().map(|Code { name, value, advice }| format!("  {name}{colon}{advice}\n    {value}\n")));
         lines.extend(self.commands.iter().map(|command| format!("  {command}\n")));
         let program = version::label();
-        lines.push(lang.select([format!("  核对程序：yepiao {program}；北京时间\n"), format!("  Checked by yepiao {program}; Beijing time\n")]));
+        lines.push(lang.select([
+            format!("  核对程序：yepiao {program}；北京时间\n"),
+            format!("  Checked by yepiao {program}; Beijing time\n"),
+        ]));
         let conclusion = format!("{}{}{}", self.headline, lang.pick("。", ". "), self.caveat);
         let conclusion = hanging(lang.pick("结论：", "Conclusion: "), &conclusion);
         lines.push(format!("\n{}\n", paint(if self.verdict == Verdict::Valid { GOOD } else { BAD }, conclusion.trim_end())));
@@ -172,10 +176,12 @@ impl Sheet {
     fn choose_type_size(&self) -> &'static str {
         let beside_terms = self.findings.iter().map(|finding| width(&finding.text));
         let beside_terms = beside_terms.chain(self.list_limits().map(|[_, text]| width(text)));
-        let beside_terms = beside_terms.chain(self.codes.iter().map(|code| width(&code.value).saturating_add(width(code.advice))));
+        let beside_terms =
+            beside_terms.chain(self.codes.iter().map(|code| width(&code.value).saturating_add(width(code.advice))));
         let labels = self.rows.iter().take(MAX_ROWS).map(|row| width(&row.label).saturating_add(TERM_COLUMNS));
         let paragraphs = self.notes.iter().chain(&self.commands).chain([&self.subject, &self.caveat]).map(|text| width(text));
-        let widths: Vec<usize> = beside_terms.chain(labels).map(|used| used.saturating_add(TERM_COLUMNS)).chain(paragraphs).collect();
+        let widths: Vec<usize> =
+            beside_terms.chain(labels).map(|used| used.saturating_add(TERM_COLUMNS)).chain(paragraphs).collect();
         let fits = |columns: usize, lines: usize| widths.iter().map(|used| used.div_ceil(columns)).sum::<usize>() <= lines;
         TYPE_SIZES.into_iter().find(|(_, columns, lines)| fits(*columns, *lines)).map_or(SMALLEST_TYPE, |(size, ..)| size)
     }
@@ -194,7 +200,10 @@ impl Sheet {
             html.push("</table>".to_owned());
         }
         let left_out = self.rows.len().checked_sub(MAX_ROWS).filter(|count| *count > 0).map(|count| {
-            lang.select([format!("另有 {count} 行印不下，见命令的输出。"), format!("{count} more rows are in the command's output.")])
+            lang.select([
+                format!("另有 {count} 行印不下，见命令的输出。"),
+                format!("{count} more rows are in the command's output."),
+            ])
         });
         html.extend(left_out.iter().chain(&self.notes).map(|note| format!("<p><small>{}</small></p>", escape(note))));
         html.concat()
@@ -214,7 +223,8 @@ impl Sheet {
         let codes = write_terms(self.codes.iter().map(|Code { name, value, advice }| {
             ((*name).to_owned(), format!("<code>{}</code> <small>{advice}</small>", escape(value)))
         }));
-        let commands: Vec<String> = self.commands.iter().map(|command| format!("<p><code>{}</code></p>", escape(command))).collect();
+        let commands: Vec<String> =
+            self.commands.iter().map(|command| format!("<p><code>{}</code></p>", escape(command))).collect();
         let (title, time, program) = (lang.pick("核验报告", "Verification report"), format_time(now, lang), version::label());
         let command = format!("<code>yepiao verify {}</code>", self.file_name);
         let [time, again, signature, date, imprint, disclaimer] = lang.select([

@@ -17,10 +17,21 @@ use crate::election::log::tree;
 #[serde(tag = "type", rename_all = "snake_case")]
 pub(crate) enum BoardLeaf {
     /// Leaf 0. The board is proved from `at` on; entries below the number `next` were posted before.
-    Start { at: i64, next: i64 },
-    Entry { number: i64, kind: String, posted_at: i64, digest: Digest },
+    Start {
+        at: i64,
+        next: i64,
+    },
+    Entry {
+        number: i64,
+        kind: String,
+        posted_at: i64,
+        digest: Digest,
+    },
     /// The service was restored from a backup at `at`, and the next entry has the number `next`.
-    Restore { at: i64, next: i64 },
+    Restore {
+        at: i64,
+        next: i64,
+    },
 }
 
 impl BoardLeaf {

@@ -212,7 +212,11 @@ pub(crate) fn rank(lines: &[Line<'_>]) -> Vec<Status> {
 }
 
 /// Adds up the lines that count. `option_counts` has the number of options of each question, and `areas` the area of each voter.
-pub(crate) fn add_up(option_counts: impl Iterator<Item = usize>, areas: &[u64], lines: &[Line<'_>]) -> Result<Totals, OutcomeFault> {
+pub(crate) fn add_up(
+    option_counts: impl Iterator<Item = usize>,
+    areas: &[u64],
+    lines: &[Line<'_>],
+) -> Result<Totals, OutcomeFault> {
     let empty = |option_count| QuestionTotals { options: vec![Weight::ZERO; option_count], skipped: Weight::ZERO };
     let mut totals = Totals {
         entitled: Weight::ZERO,

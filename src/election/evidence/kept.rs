@@ -122,9 +122,8 @@ fn compare_checkpoint(head: &BoardHead, board: &CheckedBoard, made_at: i64) -> O
     let (leaves, size) = (&board.leaves, usize::try_from(head.tree.size).unwrap_or(usize::MAX));
     let explains = |(position, leaf): (usize, &BoardLeaf)| {
         let BoardLeaf::Restore { at, next } = *leaf else { return false };
-        let is_skipped = || {
-            head.last_number < next && find_last_number(leaves.get(..position).unwrap_or_default()) < head.last_number
-        };
+        let is_skipped =
+            || head.last_number < next && find_last_number(leaves.get(..position).unwrap_or_default()) < head.last_number;
         // A real restore skips the numbers that it lost. So none can be declared in front of an entry that was rewritten.
         let is_number_reused = || leaves.iter().skip(position).any(|later| later.entry_number() == Some(head.last_number));
         // A backup from before the log began has no start, so that even leaf 0 is a new one.

@@ -326,6 +326,7 @@ actions! {
         LookedAtTakenDown => ("looked.taken_down", ["查看已撤下的内容", "Looked at something that was taken down"]),
         DocumentAdded => ("document.added", ["上传材料", "Uploaded a document"]),
         DocumentRemoved => ("document.removed", ["删除材料", "Deleted a document"]),
+        LookedAtMinutes => ("looked.minutes", ["下载会议记录的证据文件", "Downloaded the evidence file of a meeting's minutes"]),
         LookedAtDocument => ("document.looked", ["查看材料", "Looked at a document"]),
         /// The meeting minutes were written.
         MinutesWritten => ("filing.minutes_written", ["填写会议记录", "Wrote the minutes"]),
@@ -354,6 +355,8 @@ actions! {
         ObjectionAnswered => ("objection.answered", ["答复异议", "Objection answered"]),
         /// Somebody looked at an objection's text and its author.
         LookedAtObjection => ("looked.objection", ["查看异议", "Looked at an objection"]),
+        /// A supervisor looked at when and how the ballots of a flat came.
+        LookedAtCasts => ("looked.casts", ["查看一户的投票时间和方式", "Looked at when and how a flat voted"]),
     }
 }
 

@@ -69,6 +69,8 @@ pub(crate) enum Right {
     /// See objections. Each access to the objector's data is logged.
     SeeObjections,
     AnswerObjections,
+    /// See when and how the ballots of a flat came, after an objection about it. Each access is logged.
+    SeeCastDetails,
     /// Read, assign and answer issues and objections to named lists. Each access to the raiser's data is logged.
     HandleIssues,
     /// Import rolls: upload files, make decisions on their rows and complete imports.
@@ -141,7 +143,7 @@ impl Role {
             Right::Attest | Right::HandOverPapers => handles_votes(self),
             Right::HandlePapers => matches!(self, Self::Teller),
             Right::SeeLines | Right::SeePetitions => matches!(self, Self::Chair | Self::Member | Self::Supervisor),
-            Right::SeePetitioners | Right::ReadTakenDown => matches!(self, Self::Supervisor),
+            Right::SeePetitioners | Right::SeeCastDetails | Right::ReadTakenDown => matches!(self, Self::Supervisor),
             Right::TakeDown => matches!(self, Self::Chair | Self::Member | Self::Supervisor),
             Right::EnterLines => matches!(self, Self::Chair | Self::Member | Self::Canvasser),
             Right::SeeMandates => !matches!(self, Self::Auditor),

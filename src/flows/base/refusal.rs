@@ -95,7 +95,7 @@ refusals! {
             reason: FieldFault,
         } => (422, "field_invalid", ["有的地方填得不对", "Not every field is right"]),
         /// The login or the password is wrong. The response does not say which of them.
-        SignInFailed => (401, "sign_in_failed", ["登录名或密码不对；忘了密码，请组长发一个重设密码的链接", "Login or password is wrong; if you forgot it, ask the chair for a link to set a new password"]),
+        SignInFailed => (401, "sign_in_failed", ["登录名或密码不对；忘了密码，请小区的负责人发一个重设密码的链接", "Login or password is wrong; if you forgot it, ask the chair for a link to set a new password"]),
         /// There were too many attempts, so further attempts are blocked for a while.
         Locked {
             /// When the next attempt is possible.
@@ -502,7 +502,12 @@ refusals! {
         /// Only a signed vote that runs or has passed has shares.
         ListWithoutCost => (409, "list_without_cost", ["只有已经发布、正在进行或者已经通过的记名表决，才能分摊费用", "Only a signed vote that is published and runs, or has passed, has a cost to share"]),
         /// Only a closed list has a table.
-        ListNotClosed => (409, "list_not_closed", ["结束以后才有汇总表", "There is a table only once the list is closed"]),
+        ListNotClosed => (409, "list_not_closed", ["结束以后才有汇总表和证据文件", "There is a table, and an evidence file, only once the list is closed"]),
+        ListWithoutEvidence => (409, "list_without_evidence", ["这件事在系统升级以前就结束了，没有证据文件", "This ended before the service was upgraded, so it has no evidence file"]),
+        PetitionNotHandedIn => (409, "petition_not_handed_in", ["联名递交以后才有证据文件", "A petition has an evidence file only once it is handed in"]),
+        /// The file would tell a petition's initiator too much of the roll.
+        EvidenceWithheld => (409, "evidence_withheld", ["这份联名的证据文件里有业主名册的内容，请找街道、社区的监督人员下载", "This petition’s evidence file has data of the roll; ask a supervisor to download it"]),
+        ReceiptUnknown => (422, "receipt_unknown", ["这不是本小区签发的回执；请重新扫回执图片上的二维码", "This is no receipt that this estate has signed; scan the code on its picture again"]),
         /// The owner is no voter of the list's extent.
         NotOnList => (403, "not_on_list", ["您填的房屋不在这次的范围里。如果您在范围里另有房屋，请用那套房屋的房号重新验证", "This flat is not among those that are asked. If you own one that is, prove who you are with that flat"]),
         /// The roll no longer has the voter for whom a line is entered.
@@ -553,7 +558,7 @@ refusals! {
         TrusteesUnnamed => (409, "trustees_missing", ["还没有指定计票受托人；请组长先指定", "No trustees are named yet; the chair names them first"]),
         TrusteesMissing => (409, "trustees_missing", ["计票受托人的钥匙还没有做齐；请提醒还没有交材料的受托人", "The trustees have not made the key yet; remind those who have not handed in their part"]),
         /// The trustee's link was replaced or never existed.
-        TrusteeLinkWorthless => (410, "trustee_link_worthless", ["这个受托人链接已经失效；请组长重新发一个", "This trustee's link is not good; ask the chair for another"]),
+        TrusteeLinkWorthless => (410, "trustee_link_worthless", ["这个受托人链接已经失效；请负责人重新发一个", "This trustee's link is not good; ask the chair for another"]),
         /// Two people have the same name.
         NameTwice => (422, "name_twice", ["姓名不能重复；同名的请加上单位或楼号", "A name stands twice; add an office or a building to tell them apart"]),
         /// This combination of holder count and threshold is invalid for a joint key.
@@ -585,7 +590,7 @@ refusals! {
         /// The rule set does not allow this extension.
         ExtensionNotAllowed => (422, "extension_not_allowed", ["规则不允许这样延期", "The rules allow no such extension"]),
         /// The caller was not appointed for this poll.
-        NotServing => (403, "not_serving", ["您不是本次表决指定的人员。请组长在“人员与设置 → 监票、计票和三长”里指定，您再刷新这一页", "You were not named for this poll; ask the chair to name you under “Staff and settings → Tellers and canvassers”, then reload this page"]),
+        NotServing => (403, "not_serving", ["您不是本次表决指定的人员。请组长在“人员与设置 → 计票人和三长”里指定，您再刷新这一页", "You were not named for this poll; ask the chair to name you under “Staff and settings → Tellers and canvassers”, then reload this page"]),
         /// No paper has this serial.
         PaperUnknown => (404, "paper_unknown", ["这次表决没有这个编号的纸质选票；请核对信封上的编号，看看是不是另一次表决的", "No paper ballot of this vote has this number; look at the envelope again, it may belong to another vote"]),
         /// The voter already has a paper, or the paper belongs to another voter.
@@ -594,7 +599,7 @@ refusals! {
         PapersComplete => (409, "papers_complete", ["这里的业主都已经有纸质选票；要补发，请指明是哪一位业主", "All voters there have papers already; to replace one, name the voter"]),
         PaperNotIssued => (409, "paper_not_issued", ["还没有登记把纸质选票发给哪位业主；请先登记", "No voter is noted who was given this paper ballot; do that first"]),
         /// The paper was not recorded as handed over.
-        PaperNotHandedOver => (409, "paper_not_handed_over", ["没有人登记过把这张纸质选票交给业主；请送票的人先登记送达，再收票", "Nobody noted that the voter got this paper; whoever brought it notes that first"]),
+        PaperNotHandedOver => (409, "paper_not_handed_over", ["没有人登记过把这张纸质选票交给业主；请送票的人先登记（在“收票台”选“交给业主的票”），再收票", "Nobody noted that the voter got this paper; whoever brought it notes that first"]),
         /// This voter already has a mandate: a proxy, a guardian or assisted voting.
         MandateExists => (409, "mandate_exists", ["这一户已经登记过委托、监护或帮扶；要换，请先撤回原来的", "This voter has a proxy, guardian or help already; withdraw that first"]),
         /// The mandate was used or withdrawn, or the count is over.
@@ -649,7 +654,7 @@ refusals! {
         DutyTakesNoTick => (409, "duty_takes_no_tick", ["这件事不用标记：在工作台里办完以后，它会自己消失", "This needs no tick: it goes by itself once it is done at the desk"]),
         PaperReturned => (409, "paper_returned", ["这张纸质选票已经收回登记过，不用再登记", "This paper ballot came back already; nothing needs to be done"]),
         /// This action requires two different people.
-        PaperSameHand => (403, "paper_same_hand", ["这一步要另一个人做：发票和收票、扫描和确认不能是同一个人", "Another person has to do this: one hands out and another takes in, one scans and another confirms"]),
+        PaperSameHand => (403, "paper_same_hand", ["这一步要另一个人做：交票给业主的人（没有登记的，算印票的人）不能收回这张票，上传计票表的人不能确认它", "Another person has to do this: one hands out and another takes in, one scans and another confirms"]),
         /// There are not enough printed papers in stock.
         PapersOut => (409, "papers_out", ["印好的纸质选票不够，请先加印", "Not enough paper ballots were printed; print more first"]),
         /// No paper was returned.

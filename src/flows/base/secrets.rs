@@ -4,7 +4,8 @@
 //! and because they are rotated at different times:
 //!
 //! - `vault` seals personal data. Older keys are kept to decrypt older data.
-//! - `lookup` hashes ID numbers for lookups. It never changes, because the numbers are not stored and cannot be rehashed.
+//! - `lookup` hashes ID numbers for lookups. It never changes, because the numbers are not stored and cannot be rehashed. Each
+//!   estate's signing key follows from it too.
 //! - `tokens` signs the staff's access tokens. Older keys are kept for the 15 minutes that a token is valid.
 //! - `gateway` signs requests to the SMS gateway and the gateway's reports. The gateway has the same keys.
 //! - `identity` signs a real-name service's reports about voters. The adapter (bridge) for that service has the same keys.

@@ -7,9 +7,9 @@ use serde::{Deserialize, Serialize};
 use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 
 use crate::assembly::spelling::mention::{Detail, Person};
-use crate::election::roll::masked_name;
+use crate::election::roll::{UnitAddress, masked_name};
 use crate::flows::base::fields;
-use crate::flows::{Context, Result, StorageLocation};
+use crate::flows::{Context, Refusal, Result, StorageLocation};
 
 /// Maximum number of statements of one kind that wait for the staff.
 pub(in crate::flows) const MAX_UNANSWERED: i64 = 1000;
@@ -29,6 +29,10 @@ pub(crate) struct Objector {
     pub(crate) room: String,
     /// A phone number or another way to contact the sender.
     pub(crate) contact: String,
+    /// The flat that an objection is about. It may be a neighbour's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[zeroize(skip)]
+    pub(crate) flat: Option<UnitAddress>,
 }
 
 impl Objector {
@@ -74,6 +78,15 @@ fn refuse_first_detail(field: &str, mut details: impl Iterator<Item = Detail>) -
     Err(fields::invalid_field(field, "personal_data", messages))
 }
 
+fn validate_flat(flat: &UnitAddress) -> Result<UnitAddress, Refusal> {
+    let optional = |field, part: &str| if part.is_empty() { Ok(String::new()) } else { fields::line(field, part, 40) };
+    Ok(UnitAddress {
+        building: optional("flat/building", &flat.building)?,
+        stair: optional("flat/stair", &flat.stair)?,
+        room: fields::line("flat/room", &flat.room, 40)?,
+    })
+}
+
 #[derive(Clone, PartialEq, Eq)]
 pub(crate) struct Statement {
     pub(crate) person: Objector,
@@ -85,7 +98,7 @@ pub(in crate::flows) type Locations<'l> = [StorageLocation<'l>; 2];
 
 impl Statement {
     pub(crate) fn new(name: &str, room: &str, contact: &str, text: Zeroizing<String>) -> Self {
-        Self { person: Objector { name: name.to_owned(), room: room.to_owned(), contact: contact.to_owned() }, text }
+        Self { person: Objector { name: name.to_owned(), room: room.to_owned(), contact: contact.to_owned(), flat: None }, text }
     }
 
     /// What replaces a statement when its retention period is over.
@@ -95,12 +108,13 @@ impl Statement {
 
     /// Returns the cleaned statement, or an error that lists all invalid fields.
     pub(in crate::flows) fn validate(&self) -> Result<Self> {
-        let Objector { name, room, contact } = &self.person;
+        let Objector { name, room, contact, flat } = &self.person;
         let (name, room) = (fields::line("name", name, 40), fields::line("room", room, 60));
         let contact = fields::line("contact", contact, 100);
         let text = fields::text("text", &self.text, MAX_TEXT_LEN).map(Zeroizing::new);
-        fields::accept_all!(name, room, contact, text);
-        Ok(Self { person: Objector { name, room, contact }, text })
+        let flat = flat.as_ref().map(validate_flat).transpose();
+        fields::accept_all!(name, room, contact, text, flat);
+        Ok(Self { person: Objector { name, room, contact, flat }, text })
     }
 
     /// The sender's name as lists show it, such as `王**`.

@@ -22,4 +22,5 @@ pub(crate) mod review;
 pub(crate) mod secrecy;
 pub(crate) mod shares;
 pub(crate) mod ties;
+pub(crate) mod time_stamps;
 pub(crate) mod timeline;

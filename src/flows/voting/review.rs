@@ -146,7 +146,8 @@ fn find_trustee_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Conce
         poll.election().is_some_and(|election| election.candidates.iter().any(|one| name::is_same(&one.name, trustee)))
     };
     let candidates: Vec<String> = state.seats.into_iter().map(|seat| seat.name).filter(is_candidate).collect();
-    let findings = [(!has_spare_trustee).then_some(finding), (!candidates.is_empty()).then_some(Finding::CandidateTrustees(candidates))];
+    let findings =
+        [(!has_spare_trustee).then_some(finding), (!candidates.is_empty()).then_some(Finding::CandidateTrustees(candidates))];
     Ok(findings.into_iter().flatten().map(|finding| Concern::for_step(WarnedStep::PrepareOpening, finding)).collect())
 }
 

@@ -25,10 +25,16 @@ const RETRY_DELAY_MS: Millis = 5 * MINUTE_MS;
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Subject<'s> {
     /// A board's checkpoint of this size.
-    Board { size: u64 },
+    Board {
+        size: u64,
+    },
     ListEnd,
-    Opening { poll: &'s str },
-    Certificate { poll: &'s str },
+    Opening {
+        poll: &'s str,
+    },
+    Certificate {
+        poll: &'s str,
+    },
 }
 
 /// Notes that a text is to be stamped. The caller holds the lock of the board, list or poll. Rehearsals get no stamps.

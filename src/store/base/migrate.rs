@@ -83,6 +83,10 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (70, "rolls-in-quota", include_str!("../../../migrations/0070-rolls-in-quota.sql")),
     (71, "holiday-years", include_str!("../../../migrations/0071-holiday-years.sql")),
     (72, "entered-codes", include_str!("../../../migrations/0072-entered-codes.sql")),
+    (73, "board-marks", include_str!("../../../migrations/0073-board-marks.sql")),
+    (74, "time-stamps", include_str!("../../../migrations/0074-time-stamps.sql")),
+    (75, "petition-polls", include_str!("../../../migrations/0075-petition-polls.sql")),
+    (76, "list-evidence", include_str!("../../../migrations/0076-list-evidence.sql")),
 ];
 
 /// Takes an advisory lock. Its key is "yepiao" in ASCII, which other users of the PostgreSQL server are unlikely to use.

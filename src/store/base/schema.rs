@@ -212,6 +212,24 @@ diesel::table! {
 }
 
 diesel::table! {
+    list_ends (id) {
+        id -> Text,
+        opening -> Text,
+        hashes -> Text,
+        note -> Text,
+        entry_id -> Nullable<Text>,
+    }
+}
+
+diesel::table! {
+    list_restores (list_id, next_number) {
+        list_id -> Text,
+        next_number -> BigInt,
+        kept -> BigInt,
+    }
+}
+
+diesel::table! {
     list_tables (id) {
         id -> Text,
         sealed -> Text,
@@ -387,6 +405,7 @@ diesel::table! {
         convener -> Text,
         previous_poll_id -> Nullable<Text>,
         relayed_by -> Nullable<Text>,
+        petition_id -> Nullable<Text>,
     }
 }
 
@@ -603,6 +622,15 @@ diesel::table! {
         subject -> Text,
         due_at -> BigInt,
         failure -> Nullable<Text>,
+    }
+}
+
+diesel::table! {
+    board_marks (community_id, next_number) {
+        community_id -> Text,
+        next_number -> BigInt,
+        is_restore -> Bool,
+        at -> Nullable<BigInt>,
     }
 }
 
@@ -1481,6 +1509,21 @@ diesel::table! {
     }
 }
 
+diesel::table! {
+    time_stamps (digest) {
+        digest -> Text,
+        community_id -> Text,
+        kind -> Text,
+        poll_id -> Nullable<Text>,
+        board_size -> Nullable<BigInt>,
+        requested_at -> BigInt,
+        due_at -> Nullable<BigInt>,
+        tried_at -> Nullable<BigInt>,
+        failure -> Nullable<Text>,
+        reply -> Nullable<Text>,
+    }
+}
+
 diesel::joinable!(memberships -> accounts (account_id));
 diesel::joinable!(company_staff -> accounts (account_id));
 diesel::allow_tables_to_appear_in_same_query!(company_staff, accounts);
@@ -1501,6 +1544,8 @@ diesel::allow_tables_to_appear_in_same_query!(poll_staff, accounts);
 diesel::allow_tables_to_appear_in_same_query!(poll_offices, polls);
 diesel::allow_tables_to_appear_in_same_query!(erasures, polls);
 diesel::allow_tables_to_appear_in_same_query!(term_polls, polls);
+diesel::allow_tables_to_appear_in_same_query!(poll_origins, polls);
+diesel::allow_tables_to_appear_in_same_query!(slip_deliveries, slip_deliveries_taken_back);
 diesel::allow_tables_to_appear_in_same_query!(cast_sessions, mandates);
 diesel::allow_tables_to_appear_in_same_query!(cast_sessions, slips);
 diesel::allow_tables_to_appear_in_same_query!(mandates, poll_voters);

@@ -89,7 +89,12 @@ pub(crate) fn list_running_lists(conn: &mut Connection, community: &str, now: Mi
 }
 
 /// The staff's lists that are open for late entry, and those that were closed since then.
-pub(crate) fn list_lists_past_deadline(conn: &mut Connection, community: &str, now: Millis, since: Millis) -> Result<Vec<ListRow>> {
+pub(crate) fn list_lists_past_deadline(
+    conn: &mut Connection,
+    community: &str,
+    now: Millis,
+    since: Millis,
+) -> Result<Vec<ListRow>> {
     let takes_late_entry = named_lists::state.eq(StoredListState::Published).and(named_lists::closes_at.le(now));
     let is_just_closed = named_lists::state.eq(StoredListState::Closed).and(named_lists::ended_at.ge(since));
     let rows = named_lists::table

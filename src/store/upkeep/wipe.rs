@@ -18,7 +18,7 @@ use crate::store::base::schema::{
     term_polls, terms, tie_lots, trustee_boards, trustee_messages, trustee_seats, trustee_shares, turnouts, voter_lists,
     voter_reminders, voter_requests,
 };
-use crate::store::base::schema::{budget_limits, sms_counts, stored_bytes};
+use crate::store::base::schema::{board_marks, budget_limits, sms_counts, stored_bytes, time_stamps};
 use crate::store::base::stored_bytes::{release_community, release_door_photos};
 use crate::store::{Connection, Result};
 
@@ -101,6 +101,7 @@ pub(crate) fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> 
     let lists: Vec<String> = named_lists::table.filter(named_lists::community_id.eq(id)).select(named_lists::id).load(conn)?;
     delete!(conn, list_id = &lists, [list_comments, list_lines]);
     delete!(conn, petition_id = &lists, [petition_readings]);
+    // `list_ends` and `list_restores` go with their list.
     // `petition_phones` and `petition_tallies` go with their petition, and `roll_lookups` with their unit.
     delete!(conn, id = &lists, [petitions, list_shares, list_tables, named_lists]);
     let file_ids = files::table.filter(files::community_id.eq(id)).select(files::id);
@@ -111,9 +112,9 @@ pub(crate) fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> 
         [files, codes, messages, roll_overlaps, roll_mappings, roll_words, roll_imports, roll_contacts]
     );
     delete!(conn, community_id = community, [roll_units, rolls, invitations, memberships, erasures, board_entries]);
-    delete!(conn, community_id = community, [number_floors, issues, company_staff, take_downs]);
+    delete!(conn, community_id = community, [board_marks, number_floors, issues, company_staff, take_downs]);
     delete!(conn, community_id = community, [terms]);
-    delete!(conn, community_id = community, [meetings, duty_ticks]);
+    delete!(conn, community_id = community, [time_stamps, meetings, duty_ticks]);
     delete!(conn, id = community, [erasure_holds]);
     delete!(conn, community_id = community, [stored_bytes]);
     delete!(conn, scope = community, [budget_limits, sms_counts]);

@@ -116,6 +116,12 @@ pub(crate) fn cast_methods(conn: &mut Connection, poll: &str) -> Result<Vec<Cast
     Ok(ballots::table.filter(ballots::poll_id.eq(poll)).order(ballots::idx).select(columns).load(conn)?)
 }
 
+/// How each ballot of one voter was cast.
+pub(crate) fn list_cast_methods_by_credential(conn: &mut Connection, poll: &str, credential: &str) -> Result<Vec<CastMethod>> {
+    let columns = (ballots::idx, ballots::channel, ballots::level, ballots::serial_digest, ballots::attested_by);
+    Ok(ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential)).select(columns).load(conn)?)
+}
+
 /// Up to `limit` ballots with a leaf index greater than `after`, with their indexes, in log order.
 pub(crate) fn page(conn: &mut Connection, poll: &str, after: i64, limit: i64) -> Result<Vec<(i64, String)>> {
     let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::idx.gt(after));

@@ -39,14 +39,16 @@ pub(crate) fn exists(conn: &mut Connection, digest: &str) -> Result<bool> {
 
 /// Deletes the checkpoints of a board that the authority was never asked for.
 pub(crate) fn delete_untried_checkpoints(conn: &mut Connection, community: &str) -> Result<()> {
-    let rows = time_stamps::table.filter(time_stamps::community_id.eq(community)).filter(time_stamps::kind.eq(StampedKind::Board));
+    let rows =
+        time_stamps::table.filter(time_stamps::community_id.eq(community)).filter(time_stamps::kind.eq(StampedKind::Board));
     diesel::delete(rows.filter(time_stamps::tried_at.is_null())).execute(conn)?;
     Ok(())
 }
 
 /// When the authority was last asked for a checkpoint of this board.
 pub(crate) fn find_last_board_attempt(conn: &mut Connection, community: &str) -> Result<Option<Millis>> {
-    let rows = time_stamps::table.filter(time_stamps::community_id.eq(community)).filter(time_stamps::kind.eq(StampedKind::Board));
+    let rows =
+        time_stamps::table.filter(time_stamps::community_id.eq(community)).filter(time_stamps::kind.eq(StampedKind::Board));
     Ok(rows.select(diesel::dsl::max(time_stamps::tried_at)).first::<Option<Millis>>(conn)?)
 }
 
@@ -87,7 +89,11 @@ pub(crate) fn find_poll_reply(conn: &mut Connection, community: &str, poll: &str
 }
 
 /// The size and the reply of a board's smallest stamped checkpoint among these sizes.
-pub(crate) fn find_board_reply(conn: &mut Connection, community: &str, sizes: RangeInclusive<i64>) -> Result<Option<(i64, String)>> {
+pub(crate) fn find_board_reply(
+    conn: &mut Connection,
+    community: &str,
+    sizes: RangeInclusive<i64>,
+) -> Result<Option<(i64, String)>> {
     let rows = time_stamps::table
         .filter(time_stamps::community_id.eq(community))
         .filter(time_stamps::kind.eq(StampedKind::Board))

@@ -2,11 +2,13 @@
 
 mod binding;
 pub(crate) mod board;
+mod board_log;
 mod five_years;
 mod follow_ups;
 mod hand_over;
 pub(crate) mod issues;
 mod list_ends;
+mod list_evidence;
 mod list_insiders;
 pub(crate) mod list_sheets;
 pub(crate) mod local_law;
@@ -22,4 +24,5 @@ mod several_answers;
 mod spellings;
 mod take_downs;
 pub(crate) mod terms;
+pub(crate) mod time_stamps;
 mod upgraded_marks;

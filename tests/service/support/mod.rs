@@ -7,3 +7,4 @@ pub(crate) mod pictures;
 pub(crate) mod server;
 pub(crate) mod sheets;
 pub(crate) mod sms_mock;
+pub(crate) mod stamp_authority;

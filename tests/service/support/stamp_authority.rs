@@ -104,7 +104,8 @@ fn answer(mut stream: TcpStream, folder: &Path, state: &Mutex<State>) {
         query[24] ^= 1;
     }
     std::fs::write(folder.join("query.tsq"), query).unwrap();
-    let reply = |section: &str| run(folder, &format!("openssl ts -reply -config tsa.cnf -section {section} -queryfile query.tsq")).stdout;
+    let reply =
+        |section: &str| run(folder, &format!("openssl ts -reply -config tsa.cnf -section {section} -queryfile query.tsq")).stdout;
     let (status, body) = match state.mood {
         Mood::Grants | Mood::StampsAnotherDigest => (200, reply("sha256")),
         Mood::Rejects => (200, reply("sha512")),

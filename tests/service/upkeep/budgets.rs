@@ -359,7 +359,8 @@ fn the_rolls_that_were_stored_before_they_counted_are_added_to_their_estates(ser
     let read_stored = || communities.each_ref().map(|id| estate_usage(&operator, id)["stored_bytes"].as_u64().unwrap());
     assert_eq!(read_stored(), [4 * 512, 3 * 512], "a rehearsal's roll counts for its estate");
     // Before, one estate had files and the other no count at all.
-    let earlier = format!("DELETE FROM stored_bytes WHERE community_id <> '{}'; UPDATE stored_bytes SET bytes = 1000;", communities[0]);
+    let earlier =
+        format!("DELETE FROM stored_bytes WHERE community_id <> '{}'; UPDATE stored_bytes SET bytes = 1000;", communities[0]);
     alter(server, &format!("{earlier}\n{}", include_str!("../../../migrations/0070-rolls-in-quota.sql")));
     assert_eq!(read_stored(), [1000 + 4 * 512, 3 * 512]);
 }
@@ -371,7 +372,8 @@ fn a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered(server:
         let challenge = ask_by_name(server, community, "owner/code", ("101", "业主甲")).ok(202)["challenge"].take();
         if number < 7 {
             let unit = json!({ "building": "1", "stair": "1", "room": "101" });
-            let proof = json!({ "unit": unit, "name": "业主甲", "challenge": challenge, "code": next_code(server, phone, number) });
+            let proof =
+                json!({ "unit": unit, "name": "业主甲", "challenge": challenge, "code": next_code(server, phone, number) });
             server.post(&format!("/api/v1/public/communities/{community}/owner/pass"), &proof).ok(201);
         }
         server.wait(20 * 60);
@@ -379,7 +381,8 @@ fn a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered(server:
     let session = open.page(&open.voters[0]).session;
     let sent = server.post(&open.path("cast-sessions/code"), &json!({ "session": session })).ok(201);
     // The eighth that came is the one for voting.
-    let body = json!({ "session": session, "level": "sms", "challenge": sent["challenge"], "typed": next_code(server, phone, 7) });
+    let body =
+        json!({ "session": session, "level": "sms", "challenge": sent["challenge"], "typed": next_code(server, phone, 7) });
     server.post(&open.path("cast-sessions/confirm"), &body).ok(200);
 }
 

@@ -339,12 +339,15 @@ fn a_part_of_the_estate_has_the_step_only_when_its_roll_can_be_published(server:
     chair.takes(&community, roll_with(2).as_bytes());
     let polls = ["1", "2"].map(|building| {
         let items = json!([{ "type": "matter", "subject": "use_of_fund", "title": "是否维修屋顶", "text": "重做防水。" }]);
-        let draft = json!({ "title": "屋顶维修", "convener": "owners_committee", "items": items, "extent": [{ "building": building }] });
+        let draft =
+            json!({ "title": "屋顶维修", "convener": "owners_committee", "items": items, "extent": [{ "building": building }] });
         chair.post(&format!("/api/v1/communities/{community}/polls"), &draft).ok(201)["id"].take()
     });
     let read_titles = || {
         let list = read_list(&chair, &community);
-        polls.each_ref().map(|id| list["tasks"].as_array().unwrap().iter().find(|task| task["poll"] == *id).unwrap()["title"]["zh"].clone())
+        polls
+            .each_ref()
+            .map(|id| list["tasks"].as_array().unwrap().iter().find(|task| task["poll"] == *id).unwrap()["title"]["zh"].clone())
     };
     assert_eq!(read_titles(), ["定下 1 组房屋怎么算票", "公布业主名册"]);
     chair.takes(&community, roll_with(3).as_bytes());
@@ -357,17 +360,22 @@ fn a_list_is_named_during_its_late_entry_and_for_a_week_after_its_end(server: &S
     let mut chair = operator.brings(&community, "chair");
     chair.takes(&community, ROLL.as_bytes());
     let lists = format!("/api/v1/communities/{community}/lists");
-    let survey =
-        json!({ "purpose": "opinion", "title": "充电棚", "days": 7, "questions": [{ "text": "建在哪里", "options": ["东门", "西门"] }] });
+    let survey = json!({ "purpose": "opinion", "title": "充电棚", "days": 7, "questions": [{ "text": "建在哪里", "options": ["东门", "西门"] }] });
     let id = chair.post(&lists, &survey).ok(201)["id"].as_str().unwrap().to_owned();
     chair.request("POST", &format!("{lists}/{id}/publish")).send().ok(200);
     wait_days(server, &mut chair, 8);
     let late = find_task(&read_list(&chair, &community), "lists_to_close").clone();
-    assert_eq!((&late["title"]["zh"], &late["screen"]), (&json!("《充电棚》已经截止，还可以补录"), &json!(format!("lists/{id}"))));
+    assert_eq!(
+        (&late["title"]["zh"], &late["screen"]),
+        (&json!("《充电棚》已经截止，还可以补录"), &json!(format!("lists/{id}")))
+    );
     assert!(late["due"].is_string(), "{late}");
     chair.request("POST", &format!("{lists}/{id}/close")).send().ok(200);
     let ended = read_list(&chair, &community);
-    assert_eq!((&find_task(&ended, "list_ended")["screen"], list_kinds(&ended).contains(&"lists_to_close")), (&late["screen"], false));
+    assert_eq!(
+        (&find_task(&ended, "list_ended")["screen"], list_kinds(&ended).contains(&"lists_to_close")),
+        (&late["screen"], false)
+    );
     wait_days(server, &mut chair, 8);
     assert!(!read_list(&chair, &community).to_string().contains("list_ended"));
 }

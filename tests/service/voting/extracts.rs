@@ -9,7 +9,8 @@ use crate::voting::paper::Desk;
 
 /// Returns the objection's number.
 fn object(open: &Open<'_>, about: &str, room: &str, flat: &Value) -> i64 {
-    let body = json!({ "about": about, "name": "王小明", "room": room, "contact": "13904317788", "text": "没投过", "flat": flat });
+    let body =
+        json!({ "about": about, "name": "王小明", "room": room, "contact": "13904317788", "text": "没投过", "flat": flat });
     open.server.post(&open.path("objections"), &body).ok(201)["number"].as_i64().unwrap()
 }
 
@@ -96,11 +97,16 @@ fn only_a_supervisor_learns_how_an_objected_flat_voted(server: &Server) {
     assert_eq!(look(object(open, "ballot", "2-1-102", &Value::Null))[0]["ballots"], json!([]));
     assert_eq!(look(object(open, "ballot", "9-9-999", &Value::Null)), json!([]));
     look_at_ballots(open, &supervisor, object(open, "notice", "1-1-101", &Value::Null)).problem(404, "not_found");
-    let too_long = json!({ "about": "ballot", "name": "王", "room": "1", "contact": "1", "text": "有", "flat": { "room": "1".repeat(41) } });
-    assert_eq!(server.post(&open.path("objections"), &too_long).problem(422, "field_invalid")["errors"][0]["pointer"], "/flat/room");
+    let too_long =
+        json!({ "about": "ballot", "name": "王", "room": "1", "contact": "1", "text": "有", "flat": { "room": "1".repeat(41) } });
+    assert_eq!(
+        server.post(&open.path("objections"), &too_long).problem(422, "field_invalid")["errors"][0]["pointer"],
+        "/flat/room"
+    );
 
     let audit = chair.get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community)).ok(200);
-    let looks: Vec<&Value> = audit["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == "looked.casts").collect();
+    let looks: Vec<&Value> =
+        audit["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == "looked.casts").collect();
     assert_eq!(looks.len(), 5);
     assert!(looks.iter().any(|entry| entry["details"] == json!({ "number": neighbours, "voter": "2" })), "{looks:?}");
 }

@@ -47,6 +47,7 @@ pub(super) fn check(setup: &Setup<'_>, database: Result<(Connection, Link), Stri
     }
     findings.extend(super::keys::check(conn, setup));
     findings.extend(super::alerts::check(conn, setup));
+    findings.extend(super::time_stamps::check(conn, setup));
     findings.extend(backup::check_origin(conn, setup));
     findings.push(check_guards(conn));
     if !setup.is_brief {

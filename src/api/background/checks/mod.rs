@@ -13,6 +13,7 @@ mod holiday_gaps;
 mod keys;
 mod running;
 mod sms;
+mod time_stamps;
 
 use std::path::Path;
 
@@ -44,6 +45,7 @@ pub(crate) struct Setup<'s> {
     /// Whether to leave out the checks that cost more with more estates.
     pub(crate) is_brief: bool,
     pub(crate) has_alert_webhook: Result<bool, Text<String>>,
+    pub(crate) has_stamp_authority: Result<bool, Text<String>>,
     pub(crate) public_url: &'s str,
     pub(crate) https_ca_file: Option<&'s Path>,
     pub(crate) site: &'s Site,

@@ -26,7 +26,10 @@ fn describe_queue(conn: &mut Connection, now: Millis) -> store::Result<Finding> 
     Ok(SUBJECT.finding(
         // Only a bad finding is pushed to the operator, and a short outage needs nobody.
         if now.saturating_sub(since) < DAY_MS { Level::Note } else { Level::Bad },
-        [format!("时间戳机构没有签发（{failure}），{count} 个在排队。"), format!("the authority gave none ({failure}), {count} waiting. ")],
+        [
+            format!("时间戳机构没有签发（{failure}），{count} 个在排队。"),
+            format!("the authority gave none ({failure}), {count} waiting. "),
+        ],
         [
             "表决和公告不受影响，系统会自己重试。请核对网址（--tsa-url）和在机构的余额",
             "Nothing is held up, and they are asked for again. Check the address (--tsa-url) and your account there",

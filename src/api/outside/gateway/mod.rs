@@ -24,6 +24,7 @@ mod http;
 mod outbox;
 mod provider;
 mod reports;
+mod stamp_authority;
 mod webhook;
 
 use std::fmt;
@@ -34,6 +35,7 @@ pub(in crate::api) use courier::SenderThreads;
 pub(in crate::api) use outbox::{Outbox, TestMessage};
 use provider::ProviderGateway;
 pub(crate) use provider::{Provider, ProviderSettings, SmsFinding, SmsLevel};
+pub(crate) use stamp_authority::StampAuthority;
 use ureq::tls::RootCerts;
 use webhook::Webhook;
 use zeroize::Zeroizing;

@@ -36,7 +36,12 @@ pub(in crate::api) fn describe_fingerprint(ctx: &Context<'_>, community: &str) -
 }
 
 /// The link to an entry, with the checkpoint that ends with it. So each print of the entry has the same one.
-fn build_check_link(ctx: &mut Context<'_>, service: &Service, community: &Community, row: &BoardEntryRow) -> Result<String, Error> {
+fn build_check_link(
+    ctx: &mut Context<'_>,
+    service: &Service,
+    community: &Community,
+    row: &BoardEntryRow,
+) -> Result<String, Error> {
     let signer = log::derive_signer(ctx.vault, &community.id)?;
     let checkpoint = log::load_log_until(ctx, &community.id, row.number)?.sign_head(&signer)?;
     Ok(format!("{}#/board/{}?{}", page_url(service, community), row.id, to_link_parameter(&checkpoint)))
@@ -79,7 +84,8 @@ pub(in crate::api) fn render_entry(
     if entry.row.state == EntryState::FilesTakenDown {
         content.annexes.clear();
     }
-    let caption = if content.annexes.is_empty() { "扫码看公告\n核对防改码" } else { "扫码看附件\n核对防改码" };
+    let caption =
+        if content.annexes.is_empty() { "扫码看公告\n核对防改码" } else { "扫码看附件\n核对防改码" };
     let check_link = build_check_link(ctx, service, community, &entry.row)?;
     let text = content.to_notice(list_remarks(ctx, entry)?);
     let (issuer, date) = (part_text(&text, Part::Signature), part_text(&text, Part::Date));
@@ -92,7 +98,8 @@ pub(in crate::api) fn render_entry(
         Some(loaded) => {
             let (poll, table) = loaded?;
             // The table's code is too small for a checkpoint.
-            let qr = QrLink { link: format!("{}#/board/{}", page_url(service, community), entry.row.id), caption: "扫码看公告" };
+            let qr =
+                QrLink { link: format!("{}#/board/{}", page_url(service, community), entry.row.id), caption: "扫码看公告" };
             let subject = heading(&community.name, &poll.title_with_extent());
             shares::render_shares(&frame.clone().with_qr(qr).with_subject(&subject), &table)
         }
@@ -115,7 +122,11 @@ pub(in crate::api) fn render_entry(
 }
 
 /// Renders the poster. It has no date and names no poll, so it can hang for years.
-pub(in crate::api) fn render_stair_poster(ctx: &Context<'_>, service: &Service, community: &Community) -> Result<Document, Error> {
+pub(in crate::api) fn render_stair_poster(
+    ctx: &Context<'_>,
+    service: &Service,
+    community: &Community,
+) -> Result<Document, Error> {
     let (link, estate_mark) = (page_url(service, community), describe_fingerprint(ctx, &community.id)?);
     let body = html! {
         @if let Some(code) = render_qr(&link) { (code) }

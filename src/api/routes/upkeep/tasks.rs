@@ -32,6 +32,16 @@ struct EstateTasks {
     /// The newest committee. Missing if there is none, or if the caller may not see it.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     committee: Option<CommitteeInBrief>,
+    /// Missing unless the caller may begin a poll.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    voting_years: Option<VotingYears>,
+}
+
+/// The year in which the owners would vote on a poll that is begun today, for its title.
+#[derive(Serialize, ToSchema)]
+struct VotingYears {
+    election: i16,
+    other: i16,
 }
 
 /// An estate's newest committee.
@@ -51,6 +61,9 @@ struct RunningPoll {
     state: Phase,
     /// Whether the preparatory group convenes it.
     is_first: bool,
+    /// The id of the petition that it answers.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    petition: Option<String>,
     /// How many of its `stages` it has reached.
     stage: usize,
     stages: usize,
@@ -102,6 +115,7 @@ impl From<tasks::RunningPoll> for RunningPoll {
             title: poll.title,
             state: poll.phase,
             is_first: poll.is_first,
+            petition: poll.petition,
             stage: poll.stage,
             stages: poll.stage_count,
             tag: poll.tag.into(),
@@ -116,7 +130,7 @@ impl From<tasks::RunningPoll> for RunningPoll {
 }
 
 impl From<tasks::EstateTasks> for EstateTasks {
-    fn from(tasks::EstateTasks { today, tasks, polls, lists, done, term }: tasks::EstateTasks) -> Self {
+    fn from(tasks::EstateTasks { today, tasks, polls, lists, done, term, voting_years }: tasks::EstateTasks) -> Self {
         let to_list =
             |list: tasks::RunningList| RunningList { id: list.id, title: list.title, kind: list.purpose, note: list.note.into() };
         let to_done = |done: tasks::DoneTask| DoneTask {
@@ -131,6 +145,7 @@ impl From<tasks::EstateTasks> for EstateTasks {
             polls: polls.into_iter().map(RunningPoll::from).collect(),
             lists: lists.into_iter().map(to_list).collect(),
             done: done.into_iter().map(to_done).collect(),
+            voting_years: voting_years.map(|(election, other)| VotingYears { election, other }),
             // Its number is left out, because the estate may have had committees that the service does not know.
             committee: term.map(|stored_term| CommitteeInBrief {
                 name: ["本届业委会", "The committee"].into(),

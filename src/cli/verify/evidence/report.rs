@@ -86,7 +86,9 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
         let time = format_time(stamp.time, lang);
         let text = [
             format!("{file} 写的是 {time}，内容相符。没有核对时间戳机构的签名，请用下面的命令核对。"),
-            format!("{file} says {time}, for the right digest. The authority's signature was not checked: use the command below."),
+            format!(
+                "{file} says {time}, for the right digest. The authority's signature was not checked: use the command below."
+            ),
         ];
         add_finding(sheet, Status::Impossible, ["时间戳", "Time stamp"], text);
         sheet.commands.push(stamp.openssl_command(file));
@@ -149,12 +151,14 @@ fn add_board(sheet: &mut Sheet, board: &CheckedBoard) {
         }
         None => ["已经撤下，只核对了它在公告栏上的记录", "was taken down; only its place on the board was checked"],
     };
-    let text = [format!("第 {number} 号公告，{time} 发布，{state_zh}。"), format!("Entry {number}, posted on {time}, {state_en}.")];
+    let text =
+        [format!("第 {number} 号公告，{time} 发布，{state_zh}。"), format!("Entry {number}, posted on {time}, {state_en}.")];
     add_finding(sheet, Status::Passed, ["公告", "Entry"], text);
     let advice = lang.pick("开头应与公告上印的相同", "begins as on the printed notice");
     sheet.codes.push(Code::from_digest(lang.pick("公告校验码", "Entry"), board.digest, advice));
     if let count @ 1.. = board.attachments.len() {
-        let text = [format!("{count} 个文件都是公告写明的那一份。"), format!("The entry names each of the attached files: {count}.")];
+        let text =
+            [format!("{count} 个文件都是公告写明的那一份。"), format!("The entry names each of the attached files: {count}.")];
         add_finding(sheet, Status::Passed, ["所附文件", "Attachments"], text);
     }
     if board.is_joined {
@@ -172,16 +176,20 @@ fn add_restores(sheet: &mut Sheet, [zh, en]: Text, times: &[i64]) {
     let (count, time) = (times.len(), format_time(*last, sheet.lang));
     sheet.notes.push(sheet.lang.select([
         format!("系统声明{zh}从备份恢复过 {count} 次，最近一次在 {time}；备份以后、恢复以前的内容丢失了。"),
-        format!("Restores of the {en} that the service declares: {count}, the last on {time}. What came after the backup was lost."),
+        format!(
+            "Restores of the {en} that the service declares: {count}, the last on {time}. What came after the backup was lost."
+        ),
     ]));
 }
 
 fn add_list(sheet: &mut Sheet, list: &CheckedList) {
     let (lang, end) = (sheet.lang, &list.end);
-    let title = list.wording.as_ref().map_or(lang.pick("（内容已撤下）", "(text taken down)"), |wording| wording.title.as_str());
+    let title =
+        list.wording.as_ref().map_or(lang.pick("（内容已撤下）", "(text taken down)"), |wording| wording.title.as_str());
     sheet.subject = format!("{} {}", shorten(&end.estate), shorten(title));
     let (count, time) = (list.hashes.len(), format_time(end.ended_at, lang));
-    let [state_zh, state_en] = if end.totals.is_some() { ["结束", "closed"] } else { ["取消，没有结果", "cancelled without a result"] };
+    let [state_zh, state_en] =
+        if end.totals.is_some() { ["结束", "closed"] } else { ["取消，没有结果", "cancelled without a result"] };
     let text = [
         format!("{time} {state_zh}。{count} 份答复（含改过、撤回的）与当时签名的一致，不多不少。"),
         format!("It was {state_en} on {time}. Its lines are those that were signed then: {count}, with replaced ones."),
@@ -208,7 +216,10 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
     let lang = sheet.lang;
     let Some(totals) = &list.end.totals else { return };
     if list.statuses.is_some() {
-        let text = ["按每份答复和结束时的业主名单重算，与公布的一致。", "Counted again from the lines and the electorate, with the same result."];
+        let text = [
+            "按每份答复和结束时的业主名单重算，与公布的一致。",
+            "Counted again from the lines and the electorate, with the same result.",
+        ];
         add_finding(sheet, Status::Passed, ["合计", "Totals"], text.map(str::to_owned));
         sheet.rows_heading = lang.pick("重算的结果", "The result, counted again");
     } else {
@@ -229,7 +240,11 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
             let title = wording.filter(|_| option == 0).map(|question| question.text.as_str());
             let label = label_option(index.saturating_add(1), title, &name_option(list, index, option, lang));
             let verdict = totals.verdict.filter(|_| option == 0);
-            sheet.rows.push(Row { label, weight: *weight, conclusion: verdict.map_or("", |verdict| name_verdict(verdict, lang)) });
+            sheet.rows.push(Row {
+                label,
+                weight: *weight,
+                conclusion: verdict.map_or("", |verdict| name_verdict(verdict, lang)),
+            });
         }
     }
 }
@@ -249,9 +264,10 @@ fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome)
         Verdict::Invalid => Status::Failed,
     };
     let (name, text) = match kept.claim {
-        Claim::Receipt(_) => {
-            (["您的回执", "Your receipt"], [format!("第 {number} 号答复（{time}）：{zh}。"), format!("Line {number} ({time}): {en}.")])
-        }
+        Claim::Receipt(_) => (
+            ["您的回执", "Your receipt"],
+            [format!("第 {number} 号答复（{time}）：{zh}。"), format!("Line {number} ({time}): {en}.")],
+        ),
         Claim::Checkpoint(_) => (
             ["留存的防改码", "Kept checkpoint"],
             [format!("到第 {number} 号公告（{time}）：{zh}。"), format!("Up to entry {number} ({time}): {en}.")],
@@ -270,7 +286,8 @@ fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome)
 /// Whose line it is, and what it says.
 fn describe_line(list: &CheckedList, line: &LineLeaf, lang: Language) -> Vec<String> {
     let comma = lang.pick("、", ", ");
-    let flats = line.units.iter().map(|unit| [&unit.building, &unit.stair, &unit.room].into_iter().filter(|part| !part.is_empty()));
+    let flats =
+        line.units.iter().map(|unit| [&unit.building, &unit.stair, &unit.room].into_iter().filter(|part| !part.is_empty()));
     let flats: Vec<String> = flats.map(|parts| parts.map(String::as_str).collect::<Vec<_>>().join("-")).collect();
     let mut parts = vec![format!("{} {}", shorten(&flats.join(comma)), shorten(&line.names.join(comma)))];
     for (question, options) in line.answers.iter().enumerate().filter(|(_, options)| !options.is_empty()) {

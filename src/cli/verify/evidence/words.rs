@@ -27,7 +27,10 @@ pub(super) const TRUTH: Text<[&str; 2]> = [
 ];
 pub(super) const OTHER_BOARD: Text<[&str; 2]> = [
     ["是否整个重写过", "管系统的人能重写公告栏再签名。只有以前印出的公告或留存的防改码才查得出来。"],
-    ["A rewritten board", "Whoever runs the service can sign another board. Only a printed notice or a kept checkpoint shows it."],
+    [
+        "A rewritten board",
+        "Whoever runs the service can sign another board. Only a printed notice or a kept checkpoint shows it.",
+    ],
 ];
 pub(super) const KEY: Text<[&str; 2]> = [
     ["是否出自本小区", "谁都能做一份自己签名的文件。须把下面的小区印记与楼道海报上的比对。"],
@@ -35,8 +38,9 @@ pub(super) const KEY: Text<[&str; 2]> = [
 ];
 
 pub(super) fn describe_fault(fault: &EvidenceFault) -> Text<String> {
-    let [line_zh, line_en] =
-        fault.number.map_or_else(|| ["有答复".to_owned(), "A line".to_owned()], |n| [format!("第 {n} 号答复"), format!("Line {n}")]);
+    let [line_zh, line_en] = fault
+        .number
+        .map_or_else(|| ["有答复".to_owned(), "A line".to_owned()], |n| [format!("第 {n} 号答复"), format!("Line {n}")]);
     let of_line = |[zh, en]: Text| [format!("{line_zh}{zh}"), format!("{line_en} {en}")];
     let text = match fault.check {
         Check::LineAdded => return of_line(["是多出来的", "was added"]),
@@ -83,7 +87,9 @@ pub(super) const fn describe_outcome(kept: &Kept, outcome: Outcome) -> Text {
             "这时的公告在系统声明过的一次备份恢复中丢失了。请留好印出的公告，请业委会重新发布",
             "was lost in a restore that the service declared. Keep the printed notice, and ask for it to be posted again",
         ],
-        (Outcome::Newer, _) => ["比这个文件新，还不能比对；请重新下载证据文件", "is newer than this file; download the file again"],
+        (Outcome::Newer, _) => {
+            ["比这个文件新，还不能比对；请重新下载证据文件", "is newer than this file; download the file again"]
+        }
         (Outcome::OtherKey, _) => [
             "上面的小区印记与这个文件的不同：两者不是出自同一个小区",
             "was signed with another key than this file: they are not from the same estate",

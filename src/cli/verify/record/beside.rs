@@ -58,7 +58,10 @@ impl<'p> BesideFiles<'p> {
             Some(opening) => Extract::open(note, opening, report.digests.get(CERTIFICATE).copied()),
             None => Err(ExtractFault::OtherPoll),
         };
-        Beside { stamps: self.stamps.iter().map(check_stamp).collect(), extracts: self.extracts.iter().map(check_extract).collect() }
+        Beside {
+            stamps: self.stamps.iter().map(check_stamp).collect(),
+            extracts: self.extracts.iter().map(check_extract).collect(),
+        }
     }
 }
 
@@ -100,7 +103,9 @@ fn describe_stamp(checked: &Result<CheckedStamp, StampFault>, lang: Language) ->
             let time = format_time(stamp.time, lang);
             let text = [
                 format!("写的是北京时间 {time}，与 {subject} 相符。没有核对时间戳机构的签名，请用下面的命令核对。"),
-                format!("says {time}, Beijing time, for {subject}. The authority's signature was not checked: use the command below."),
+                format!(
+                    "says {time}, Beijing time, for {subject}. The authority's signature was not checked: use the command below."
+                ),
             ];
             (Status::Impossible, text)
         }
@@ -121,7 +126,9 @@ fn describe_extract(checked: &Result<Extract, ExtractFault>, lang: Language) -> 
         Ok(Extract { voter, flats, .. }) => {
             let flats = printable(&flats.join(lang.pick("、", ", ")), TEXT);
             let text = [
-                format!("系统签名证明：{flats}（名册第 {voter} 号）有一张表决票计入了这个结果。它不说明是谁投的、怎么投的、选了什么。"),
+                format!(
+                    "系统签名证明：{flats}（名册第 {voter} 号）有一张表决票计入了这个结果。它不说明是谁投的、怎么投的、选了什么。"
+                ),
                 format!(
                     "The service signed that a ballot of {flats} (number {voter} of the roll) was counted in this result. It does \
                      not say who cast it, how, or what was chosen."

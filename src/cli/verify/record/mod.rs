@@ -58,7 +58,15 @@ pub(in crate::cli) fn receipt_within(
     lang: Language,
 ) -> Result<Within, Unusable> {
     let trouble = |(path, obstacle): Trouble<'_>| Unusable(obstacle.line(path, lang));
-    let given = Given { path, older: None, checkpoint, later: Vec::new(), receipt: Some(receipt), stamps: Vec::new(), extracts: Vec::new() };
+    let given = Given {
+        path,
+        older: None,
+        checkpoint,
+        later: Vec::new(),
+        receipt: Some(receipt),
+        stamps: Vec::new(),
+        extracts: Vec::new(),
+    };
     let input = Input::open(path).map_err(|obstacle| trouble((path, obstacle)))?;
     let Checked { record, checkpoint, receipt, .. } = Checked::new(&given, input, lang).map_err(trouble)?;
     let placed = |receipt: Receipt| (ballots::found(&record, receipt.leaf.index, lang), receipt);

@@ -17,8 +17,14 @@ use crate::election::record::{RecordCheck, RecordCheckResult, RecordReport, Reco
 const MAX_FAULT_LEN: usize = 200;
 
 const LIMITS: [Text<[&str; 2]>; 4] = [
-    [["是否漏收选票", "须用业主留存的回执逐户核对。"], ["Missing ballots", "Only each owner's receipt shows that a ballot reached the log."]],
-    [["手机是否如实加密", "只能由业主在投票时检查。"], ["Honest phones", "Only the voter can check the encryption, while voting."]],
+    [
+        ["是否漏收选票", "须用业主留存的回执逐户核对。"],
+        ["Missing ballots", "Only each owner's receipt shows that a ballot reached the log."],
+    ],
+    [
+        ["手机是否如实加密", "只能由业主在投票时检查。"],
+        ["Honest phones", "Only the voter can check the encryption, while voting."],
+    ],
     [
         ["纸质选票是否数对", "档案里的选择只有合计，须查封存的原票。"],
         ["The count of paper", "The record has only its totals. See the sealed papers."],
@@ -39,10 +45,14 @@ pub(super) fn build_sheet(checked: &Checked, digest: Digest, lang: Language) -> 
         () => Verdict::Invalid,
     };
     let headline = match (verdict, report.stage) {
-        (Verdict::Valid, RecordStage::Counted) => ["检查全部通过，重算结果与档案一致", "Every check passed, and the recount agrees"],
+        (Verdict::Valid, RecordStage::Counted) => {
+            ["检查全部通过，重算结果与档案一致", "Every check passed, and the recount agrees"]
+        }
         (Verdict::Valid, RecordStage::Cancelled) => ["检查全部通过；表决已取消", "Every check passed; the poll was cancelled"],
         (Verdict::Valid, _) => ["到此为止的检查都通过，还没有结果", "Valid so far; there is no result yet"],
-        (Verdict::Incomplete, _) => ["档案本身无误，但还不能确认您留存的内容", "The record is valid, but does not confirm what you kept"],
+        (Verdict::Incomplete, _) => {
+            ["档案本身无误，但还不能确认您留存的内容", "The record is valid, but does not confirm what you kept"]
+        }
         (Verdict::Invalid, _) => ["核验没有通过", "The verification failed"],
     };
     let [own_vote, caveat] = describe_credentials(report);
@@ -80,7 +90,10 @@ pub(super) fn build_sheet(checked: &Checked, digest: Digest, lang: Language) -> 
 fn describe_credentials(report: &RecordReport) -> [Text; 2] {
     if report.opening.as_ref().is_some_and(|opening| opening.credentials.made_by == Maker::Authority) {
         [
-            ["拿到别人投票通知单的人可能替他投票。须查参加名单。", "Whoever gets an owner's slip may vote with it. See the list of those who took part."],
+            [
+                "拿到别人投票通知单的人可能替他投票。须查参加名单。",
+                "Whoever gets an owner's slip may vote with it. See the list of those who took part.",
+            ],
             [
                 "这只说明档案里的票算对了，不证明每一票都是业主本人投的。",
                 "This shows that the ballots were counted rightly, not that the owners themselves cast them.",
@@ -88,7 +101,10 @@ fn describe_credentials(report: &RecordReport) -> [Text; 2] {
         ]
     } else {
         [
-            ["须查公布的参加名单：没投却在名单上，请马上提出。", "See the list of those who took part; object if you are on it and did not vote."],
+            [
+                "须查公布的参加名单：没投却在名单上，请马上提出。",
+                "See the list of those who took part; object if you are on it and did not vote.",
+            ],
             [
                 "这只说明档案里的票算对了，不证明每一票都是业主本人投的：管系统的人在技术上能替没有投票的业主投票，请查参加名单。",
                 "This shows that the ballots were counted rightly, not that the owners cast them: whoever runs the service could \
@@ -114,13 +130,19 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
         (
             RecordCheck::Rules..=RecordCheck::Threshold,
             lang.pick("约定", "Opening"),
-            lang.pick("名册、事项、规则和计票受托人，都在投票前锁定。", "Roll, items, rules and trustees were fixed before the voting."),
+            lang.pick(
+                "名册、事项、规则和计票受托人，都在投票前锁定。",
+                "Roll, items, rules and trustees were fixed before the voting.",
+            ),
         ),
         (RecordCheck::Log..=RecordCheck::Turnout, lang.pick("选票", "Ballots"), ballots.as_str()),
         (
             RecordCheck::Closing..=RecordCheck::Certificate,
             lang.pick("计票", "Count"),
-            lang.pick("解密证明和签名有效；人数、面积按民法典第二百七十八条重算。", "Proofs and signatures hold; people and area were counted again."),
+            lang.pick(
+                "解密证明和签名有效；人数、面积按民法典第二百七十八条重算。",
+                "Proofs and signatures hold; people and area were counted again.",
+            ),
         ),
     ];
     let mut findings = Vec::new();
@@ -130,12 +152,16 @@ fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
         let are_archives_wrong = checks.contains(&RecordCheck::Pair) && !report.archives.iter().all(Report::is_valid);
         findings.push(match find(Status::Failed).or_else(|| find(Status::Impossible)) {
             Some(result) => Finding { status: result.status, name, text: describe_failure(result, lang) },
-            None if are_archives_wrong => {
-                Finding::new(Status::Failed, name, lang.pick("加密选票的档案没有通过检查。", "An archive of the ballots is not valid."))
-            }
-            None if find(Status::NotReached).is_some() => {
-                Finding::new(Status::NotReached, name, lang.pick("这份档案还没有走完这一步。", "The record does not go this far."))
-            }
+            None if are_archives_wrong => Finding::new(
+                Status::Failed,
+                name,
+                lang.pick("加密选票的档案没有通过检查。", "An archive of the ballots is not valid."),
+            ),
+            None if find(Status::NotReached).is_some() => Finding::new(
+                Status::NotReached,
+                name,
+                lang.pick("这份档案还没有走完这一步。", "The record does not go this far."),
+            ),
             None => Finding::new(Status::Passed, name, meaning),
         });
         // The other checks fail with a damaged file, and would blame somebody.
@@ -196,8 +222,14 @@ fn list_codes(report: &RecordReport, digest: Digest, lang: Language) -> Vec<Code
             report.opening.as_ref().map(|opening| opening.masked_roll),
             ["开头应与名册公示上的相同", "begins as on the roll's notice"],
         ),
-        (["结果校验码", "Result"], report.digests.get(CERTIFICATE).copied(), ["开头应与结果公告上的相同", "begins as on the result's notice"]),
+        (
+            ["结果校验码", "Result"],
+            report.digests.get(CERTIFICATE).copied(),
+            ["开头应与结果公告上的相同", "begins as on the result's notice"],
+        ),
     ];
-    let to_code = |(name, digest, advice): (Text, Option<Digest>, Text)| Some(Code::from_digest(lang.select(name), digest?, lang.select(advice)));
+    let to_code = |(name, digest, advice): (Text, Option<Digest>, Text)| {
+        Some(Code::from_digest(lang.select(name), digest?, lang.select(advice)))
+    };
     codes.into_iter().filter_map(to_code).collect()
 }

@@ -32,7 +32,17 @@ pub(super) fn check_board<R: Read + Seek>(files: &Files<'_, R>, number: i64) -> 
         let is_named = entry.as_ref().zip(files.digest(name)).is_some_and(|(entry, digest)| entry.names.contains(&digest));
         Check::OtherAttachment.require(is_named, name)?;
     }
-    Ok(CheckedBoard { leaves, proved_from, number, kind, posted_at, digest, is_joined: number < first_number, entry, attachments })
+    Ok(CheckedBoard {
+        leaves,
+        proved_from,
+        number,
+        kind,
+        posted_at,
+        digest,
+        is_joined: number < first_number,
+        entry,
+        attachments,
+    })
 }
 
 /// Returns the time and the next number of the start, if the numbers run on from there. Older programs did not log a restore, so

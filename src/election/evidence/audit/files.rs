@@ -35,8 +35,9 @@ impl<'c, R: Read + Seek> Files<'c, R> {
         unpack(container, file::MANIFEST, &mut bytes)?;
         let manifest = parse_json::<Manifest>(&bytes).filter(|manifest| manifest.format == file::FORMAT);
         let key = manifest.as_ref().and_then(|manifest| manifest.key.parse::<NoteKey>().ok());
-        let (manifest, key) =
-            manifest.zip(key.filter(|key| key.kind() == KeyKind::Note)).ok_or_else(|| Check::Malformed.in_file(file::MANIFEST))?;
+        let (manifest, key) = manifest
+            .zip(key.filter(|key| key.kind() == KeyKind::Note))
+            .ok_or_else(|| Check::Malformed.in_file(file::MANIFEST))?;
         let files = Self { container, digests, manifest, key };
         files.check_names()?;
         Ok(files)
@@ -73,7 +74,8 @@ impl<'c, R: Read + Seek> Files<'c, R> {
     pub(super) fn check_digests(&self) -> Result<(), EvidenceFault> {
         let expected = self.digest(file::MANIFEST).map(file::write_manifest_text);
         let note = self.read_note(file::MANIFEST_NOTE)?;
-        let is_of_form = split_lines(note.text()).is_some_and(|[format, digest]| format == file::FORMAT && digest.parse::<Digest>().is_ok());
+        let is_of_form =
+            split_lines(note.text()).is_some_and(|[format, digest]| format == file::FORMAT && digest.parse::<Digest>().is_ok());
         Check::Malformed.require(is_of_form, file::MANIFEST_NOTE)?;
         Check::FileChanged.require(expected.as_deref() == Some(note.text()), file::MANIFEST)?;
         for (name, digest) in &self.manifest.files {

@@ -13,7 +13,9 @@ pub(crate) use guards::{
     check_may_change_staff, check_may_convene, check_may_convene_election, check_not_under_recall, spans_estate,
 };
 use jiff::civil::Date;
-pub(crate) use roles::{Inviter, find_inviter, hand_over, invite_member, is_successor, link_account, list_leaving_staff, needs_caretaker};
+pub(crate) use roles::{
+    Inviter, find_inviter, hand_over, invite_member, is_successor, link_account, list_leaving_staff, needs_caretaker,
+};
 pub(crate) use running_polls::{PollPurpose, RunningPoll, list_recalls, list_running_polls, note_recall_drafts};
 pub(crate) use titles::{Titles, is_link_to_committee, load_titles};
 

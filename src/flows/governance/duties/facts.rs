@@ -159,7 +159,8 @@ pub(super) fn load_polls(ctx: &mut Context<'_>, communities: &[&str], filed_sinc
     for PollItemsRow { community_id, id, state, public_since, items } in rows {
         let (result, has_member_list) = (results.remove(&id), filled_folders.contains(&to_folder(&id)));
         let (items, is_public) = (column::from_json("polls.items", &items)?, public_since.is_some());
-        let hand_in = result.as_ref().zip(exchanges.get(&id)).and_then(|(result, own)| filing::find_hand_in(own, result.counted_at));
+        let hand_in =
+            result.as_ref().zip(exchanges.get(&id)).and_then(|(result, own)| filing::find_hand_in(own, result.counted_at));
         let is_handed_in = hand_in.is_some();
         polls.push((community_id, PollFacts { id, phase: state, is_public, items, result, has_member_list, is_handed_in }));
     }

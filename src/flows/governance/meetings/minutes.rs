@@ -11,8 +11,8 @@ use crate::flows::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::flows::governance::board::{self, NewEntry};
 use crate::flows::governance::meetings::plan::{MAX_AGENDA_ITEMS, attach_json_pointer};
 use crate::flows::governance::meetings::{
-    LawAndDate, Meeting, build_entry, decode_meeting, evidence, list_members, load_law_and_date, load_meeting, load_term_in_office,
-    lock_meeting, save_and_log,
+    LawAndDate, Meeting, build_entry, decode_meeting, evidence, list_members, load_law_and_date, load_meeting,
+    load_term_in_office, lock_meeting, save_and_log,
 };
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result};
 use crate::store::base::file::File;

@@ -234,7 +234,7 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
         ],
         purpose: ["统计结果，有争议时作证据", "the totals are made from them; evidence in a dispute"],
         audience: [
-            "组长、成员、街道和社区，每次查看都留下记录；汇总表可以交给主管部门",
+            "筹备组或业委会、街道和社区，每次查看都留下记录；汇总表可以交给主管部门",
             "chair, members and supervisors, each reading is logged; the table may be handed to an office",
         ],
         until: RetentionLimit::List,
@@ -275,7 +275,7 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
     DataKind {
         description: ["投票资格码、为一次表决另存的手机号", "voting credentials, and a poll's copy of phone numbers"],
         purpose: ["印通知单、发验证码", "slips are printed and codes sent"],
-        audience: ["资格码：组长；手机号：只有系统自己", "credentials: the chair; numbers: the service alone"],
+        audience: ["资格码：小区的负责人；手机号：只有系统自己", "credentials: the chair; numbers: the service alone"],
         until: RetentionLimit::ResultFinal,
     },
     DataKind {

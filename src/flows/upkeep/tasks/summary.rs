@@ -50,8 +50,9 @@ pub(in crate::flows) fn summarize_tasks(facts: &EstateFacts<'_>) -> Result<Vec<T
         tasks.extend(describe_backlog(BacklogKind::TermProposals, facts.proposal_count));
     }
     tasks.extend(facts.issues.iter().filter_map(estate::describe_issues));
-    let has_successor =
-        facts.term.is_some_and(|stored| facts.chairs.iter().any(|chair| committee::is_successor(&stored.term, facts.today, chair)));
+    let has_successor = facts
+        .term
+        .is_some_and(|stored| facts.chairs.iter().any(|chair| committee::is_successor(&stored.term, facts.today, chair)));
     for open_duty in facts.duties.iter().filter(|open_duty| !polls::is_about_result(open_duty.duty)) {
         let poll = facts.polls.iter().map(|poll| poll.row.id.as_str()).find(|id| *id == open_duty.subject);
         let task = term::adapt_duty(open_duty, poll, facts.term, has_successor);

@@ -12,6 +12,7 @@
 //! somebody without the slip can neither use up a voter's codes nor lock the voter out.
 
 pub(crate) mod cast;
+pub(crate) mod cast_details;
 mod challenge;
 pub(crate) mod factor;
 pub(crate) mod holders;

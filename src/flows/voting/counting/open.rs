@@ -16,6 +16,7 @@ use crate::flows::voting::counting::source::RecordSource;
 use crate::flows::voting::counting::trustees::{load_decrypt_input, parse_tallies};
 use crate::flows::voting::counting::{Context, Fault, write_error};
 use crate::flows::voting::polls;
+use crate::flows::voting::time_stamps::{self, Subject};
 use crate::flows::{Result, ResultExt as _};
 use crate::store::voting::count::{self, Count, Outcome};
 use crate::store::voting::log as rows;
@@ -130,6 +131,7 @@ pub(crate) fn save_result<F>(ctx: &mut Context<'_>, id: &str, result: &Decrypted
     let Some(mut poll) = load_closed_poll(ctx, id)? else { return Ok(false) };
     let outcome = Outcome { counted_at: ctx.now, ..result.outcome.clone() };
     count::save_outcome(ctx.conn, &outcome)?;
+    time_stamps::request(ctx, &poll.row.community_id, Subject::Certificate { poll: id }, &outcome.certificate)?;
     let certificate = Digest::of(outcome.certificate.as_bytes());
     let action = course::Action::Count { sheet_logged: true, audit_passed: true, certificate };
     polls::apply_as_system(ctx, &mut poll, action)?;

@@ -51,7 +51,10 @@ pub(crate) fn count_unreached_voters(ctx: &mut Context<'_>, poll: &Poll, buildin
     };
     if poll.phase() >= Phase::Counted {
         let (voted, voters) = (participants::participant_numbers(ctx, id)?, unreached::list(ctx.conn, id)?);
-        return Ok(voters.iter().filter(|voter| is_wanted(voter) && !is_notified(voter) && !voted.contains(&voter.number)).count());
+        return Ok(voters
+            .iter()
+            .filter(|voter| is_wanted(voter) && !is_notified(voter) && !voted.contains(&voter.number))
+            .count());
     }
     // The desk asks for this after most acts, so the voters are not loaded.
     let count = match buildings {

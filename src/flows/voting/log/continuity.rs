@@ -12,6 +12,7 @@ use crate::flows::voting::log::writer::parse_checkpoint;
 use crate::flows::{Context, Result};
 use crate::store::Millis;
 use crate::store::base::identity::{self, Identity, IdentityChange};
+use crate::store::governance::board_mark;
 use crate::store::voting::{log, restoration};
 
 /// How long an instance remembers a log's head after it last wrote ballots to that log.
@@ -114,6 +115,7 @@ pub(crate) fn adopt_database(
     if is_restored {
         let id = ctx.new_id();
         restoration::mark_restored(ctx.conn, &id, ctx.now, "recognised")?;
+        board_mark::date_all(ctx.conn, ctx.now)?;
     }
     for head in missing {
         record_lost_checkpoint(ctx, &head.poll, &head.checkpoint)?;

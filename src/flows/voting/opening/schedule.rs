@@ -12,6 +12,7 @@ use crate::election::time::HOUR_MS;
 use crate::flows::voting::opening::prepare;
 use crate::flows::voting::paper::offline;
 use crate::flows::voting::polls::{self, Poll, WaiverReasons};
+use crate::flows::voting::time_stamps::{self, Subject};
 use crate::flows::voting::{log, nominations};
 use crate::flows::{CommunityAccess, Context, Fault, Refusal, Result, ResultExt as _, reactions};
 use crate::store::Millis;
@@ -109,6 +110,7 @@ fn begin_log(ctx: &mut Context<'_>, poll: &Poll, row: &opening::Opening) -> Resu
         rules: Rules::of(poll.rules.rules(), opening.closing),
     };
     log::begin(ctx, &new_log)?;
+    time_stamps::request(ctx, &poll.row.community_id, Subject::Opening { poll: &id }, &row.opening)?;
     polls::log_pending_removals(ctx, poll)?;
     let ends = poll.course.ends().ok_or(Fault::Impossible("an open poll without an end"))?;
     Ok(timer::set(ctx.conn, &id, TimerAction::Close, ends)?)

@@ -192,7 +192,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a poster for the stairwells, with the QR code of the estate's page. */
+        /** Get a poster for the stairwells, with the QR code of the estate's page and the fingerprint of its key. */
         get: operations["notices_print_stair_poster"];
         put?: never;
         post?: never;
@@ -758,6 +758,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/lists/{list}/evidence.zip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the full `evidence.zip` of a list that has ended.
+         * @description It also has the lines with names and answers, the voters and the table, so the verifiers count it again. The download is
+         *     recorded in the audit log.
+         */
+        get: operations["lists_download_full_evidence"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/lists/{list}/households": {
         parameters: {
             query?: never;
@@ -1086,6 +1107,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/meetings/{meeting}/evidence": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the full `evidence.zip` of a meeting whose resolutions are posted.
+         * @description It has their notice, the board's signed log, and the minutes and scans that the notice names. The access is recorded in the
+         *     audit log.
+         */
+        get: operations["meetings_download_meeting_evidence"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/meetings/{meeting}/minutes": {
         parameters: {
             query?: never;
@@ -1119,7 +1161,8 @@ export interface paths {
         put?: never;
         /**
          * Post the resolutions of a meeting on the estate's board.
-         * @description If any resolution has passed, a scan of the signed minutes is required. The minutes cannot be changed afterwards.
+         * @description If any resolution has passed, a scan of the signed minutes is required. The entry names the digests of the minutes and the
+         *     scans. The minutes cannot be changed afterwards.
          */
         post: operations["meetings_post_meeting_resolutions"];
         delete?: never;
@@ -1269,6 +1312,26 @@ export interface paths {
          * @description The initiator can see who has read the names. No audit entry is written, because the chair can read the audit log.
          */
         get: operations["petitions_read_petition"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/petitions/{petition}/evidence.zip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the `evidence.zip` of a petition that was handed in, as a supervisor.
+         * @description It has the signers' names, so the initiator can see who has downloaded it.
+         */
+        get: operations["petitions_download_petition_evidence"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2272,6 +2335,27 @@ export interface paths {
          */
         put: operations["objections_answer_one"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get when and how the ballots came that an objection denies.
+         * @description They are those of the objection's `flat`, or else of its `room`. Only supervisors may do this, and the access is recorded in the
+         *     audit log. For an objection that is not about a ballot, the response is `404`.
+         */
+        post: operations["objections_look_at_ballots"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5464,6 +5548,43 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/communities/{community}/board/checkpoint": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the estate's key and the newest checkpoint of its board. */
+        get: operations["public_show_board_checkpoint"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/board/log": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get all leaves of the board's log, with their checkpoint.
+         * @description An older checkpoint, such as the one on a printed notice, must follow from the first leaves.
+         */
+        get: operations["public_show_board_log"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/communities/{community}/board/{entry}": {
         parameters: {
             query?: never;
@@ -5490,6 +5611,27 @@ export interface paths {
         };
         /** Download an annex of an entry. */
         get: operations["public_download_entry_annex"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/board/{entry}/evidence": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the public `evidence.zip` of an entry.
+         * @description It has the entry and the board's signed log. For the result of a named list it also has the list's signed end and the hashes
+         *     of its lines. `yepiao verify` and `/verify` check it.
+         */
+        get: operations["public_download_entry_evidence"];
         put?: never;
         post?: never;
         delete?: never;
@@ -5663,6 +5805,27 @@ export interface paths {
         put?: never;
         /** Abandon a petition, as the initiator. */
         post: operations["petitions_abandon_petition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/initiator/petitions/{petition}/evidence.zip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the `evidence.zip` of your own petition, once it is handed in.
+         * @description It has what the roll says of everybody who signed or withdrew. So it is refused while `area_is_withheld` is true, and if you
+         *     removed more than ten signers; supervisors still get it.
+         */
+        get: operations["petitions_download_own_evidence"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -5871,6 +6034,27 @@ export interface paths {
         };
         /** List the answered comments on a draft. */
         get: operations["lists_list_public_comments"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/lists/{list}/evidence.zip": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the public `evidence.zip` of a list that has ended.
+         * @description It has the signed end and the salted hashes of the lines, and with a result also its entry and the board's log. It shows
+         *     whether a kept receipt is included, and no name or answer.
+         */
+        get: operations["lists_download_public_evidence"];
         put?: never;
         post?: never;
         delete?: never;
@@ -6141,6 +6325,26 @@ export interface paths {
         };
         /** List a community's public polls. */
         get: operations["public_list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/receipt-status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Look up the line that a receipt names.
+         * @description This works for lists and petitions, also while they run. Compare the two hashes with those in the receipt.
+         */
+        get: operations["lists_show_receipt_status"];
         put?: never;
         post?: never;
         delete?: never;
@@ -6658,6 +6862,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/polls/{poll}/certificate.tsr": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the time stamp of `certificate.jws`.
+         * @description It is the authority's reply by RFC 3161. Without one, the response is `404`.
+         */
+        get: operations["counting_download_certificate_stamp"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/polls/{poll}/challenges": {
         parameters: {
             query?: never;
@@ -6886,6 +7110,26 @@ export interface paths {
          * @description The reply does not reveal whether the person is on the roll. Repeating an unanswered objection returns its existing number.
          */
         post: operations["public_raise"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/polls/{poll}/opening.tsr": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the time stamp of `opening.json`.
+         * @description It is the authority's reply by RFC 3161. Without one, the response is `404`.
+         */
+        get: operations["counting_download_opening_stamp"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -7205,6 +7449,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/polls/{poll}/time-stamps": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get the times of a poll's time stamps.
+         * @description A poll has time stamps only where the operator has named an authority. They come a few seconds after the opening and the count.
+         */
+        get: operations["counting_show_time_stamps"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/polls/{poll}/trackers/{code}": {
         parameters: {
             query?: never;
@@ -7274,6 +7538,27 @@ export interface paths {
          *     duplicate. The rate limit is the same as for sign-in attempts.
          */
         post: operations["voting_request_by_address"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/polls/{poll}/voters/{number}/extract": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the signed extract (参加证明) of a participant.
+         * @description It is a signed note that says that a ballot of this voter's flats was counted, and no more. `yepiao verify --extract` checks it
+         *     against the record. It is available for as long as the list of participants. For other voters the response is `404`.
+         */
+        get: operations["counting_download_extract"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -7884,6 +8169,11 @@ export interface components {
             extent?: components["schemas"]["ExtentPart"][];
             /** @description The questions, in the order of the ballot. */
             items: components["schemas"]["NewItem"][];
+            /**
+             * @description The id of a petition that was handed in and that this poll answers. Its deadline then shapes the proposed days. If omitted,
+             *     a poll keeps the one that it has.
+             */
+            petition?: string | null;
             /** @description The poll's description. It can be empty. */
             text?: string;
             /**
@@ -7944,6 +8234,11 @@ export interface components {
             room: string;
             /** @description The stairwell (单元). Empty if there is none. */
             stair: string;
+        };
+        /** @description The rules that polls have adopted since rules were last posted, as one entry. */
+        AdoptedRules: {
+            text: string;
+            title: string;
         };
         /** @description The request body for a step that is allowed only after a legally required period has ended. */
         Advance: {
@@ -8115,6 +8410,23 @@ export interface components {
             /** Format: int64 */
             spent: number;
         };
+        /** @description The signed head of an estate's board. `docs/verify/evidence.md` has the formats. */
+        BoardCheckpoint: {
+            /** @description A signed note. */
+            checkpoint: string;
+            /**
+             * @description The key's fingerprint (小区印记), as it is printed on notices and on the poster for the stairs.
+             * @example 3f2a 91c0 77be 04d1 a9e5
+             */
+            fingerprint: string;
+            /** @description The estate's public key. It also signs the receipts and the ends of lists. */
+            key: string;
+            /**
+             * Format: date-time
+             * @description From when on the board is proved. Older entries joined the log at this time.
+             */
+            proved_from: string;
+        };
         /** @description The content of a board entry. */
         BoardContent: {
             accounts?: components["schemas"]["BoardAccounts"];
@@ -8142,6 +8454,7 @@ export interface components {
         };
         /** @description Default values for a new entry. */
         BoardDefaults: {
+            adopted_rules?: components["schemas"]["AdoptedRules"];
             /** @description The period whose accounts are due. Missing if none are. */
             due_accounts?: components["schemas"]["BoardPeriod"];
             last_accounts?: components["schemas"]["LastAccounts"];
@@ -8189,7 +8502,7 @@ export interface components {
              * @description The role that entered it in the name of another body (代录).
              * @enum {string}
              */
-            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff";
+            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
             /** @description What stays public of an entry that was taken down. */
             remainder?: components["schemas"]["BoardFigures"];
             /** @enum {string} */
@@ -8217,6 +8530,12 @@ export interface components {
             text: string;
             /** @description Empty unless the service wrote it. */
             title: string;
+        };
+        /** @description The whole log of an estate's board. */
+        BoardLeaves: {
+            head: components["schemas"]["BoardCheckpoint"];
+            /** @description The canonical JSON of each leaf that the checkpoint counts, oldest first. */
+            leaves: string[];
         };
         /** @description A range of dates in the estate's time zone. Both ends are included. */
         BoardPeriod: {
@@ -9224,6 +9543,8 @@ export interface components {
             household: components["schemas"]["ListHousehold"];
             /** @description The id that the client sent. */
             id: string;
+            /** @description The receipt, which the owner can also fetch with a pass. */
+            receipt?: components["schemas"]["ListReceipt"];
             /** @description Whether this request queued an SMS to the owner. */
             told: boolean;
         };
@@ -9271,6 +9592,8 @@ export interface components {
              */
             closes?: string;
             id: string;
+            /** @description Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled. */
+            never_began?: boolean;
             /** @enum {string} */
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
             /** @description The poll's title. If only some buildings or stairs vote, their names follow. */
@@ -9363,6 +9686,8 @@ export interface components {
              * @description The day in the estate's time zone.
              */
             today: string;
+            /** @description Missing unless the caller may begin a poll. */
+            voting_years?: components["schemas"]["VotingYears"];
         };
         /** @description A group of voters whose votes are added up into one total. */
         ExposedVoters: {
@@ -9829,7 +10154,7 @@ export interface components {
              * @description The role that entered a relayed reply.
              * @enum {string}
              */
-            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff";
+            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
             /** @description Says who took the text down, and when. */
             taken_down?: components["schemas"]["TakeDownMark"];
             /** @description Missing if the staff took the text down. */
@@ -10244,6 +10569,35 @@ export interface components {
             /** @description The voters who responded to the list but skipped this question. */
             skipped: components["schemas"]["Counted"];
         };
+        /** @description The signed receipt (回执) for a line. Only a receipt that its owner keeps binds the service. */
+        ListReceipt: {
+            /** @description The estate's public key, which signed it. */
+            key: string;
+            /** @description The canonical JSON whose leaf hash is in the note. Present only for a line that this reply shows anyway. */
+            line?: string;
+            /** @description A signed note that shows no answer and no flat. `yepiao verify --receipt` and `/verify` take it. */
+            note: string;
+            /**
+             * Format: int64
+             * @description The line's number in its list, from 1.
+             */
+            number: number;
+        };
+        /** @description What the service has in the place that a receipt names: from its rows while the list runs, and then from the signed end. */
+        ListReceiptStatus: {
+            /** @description Whether the list's public `evidence.zip` exists. It proves more than this reply, which is not signed. */
+            has_public_file: boolean;
+            /** @description The hash of the line with the receipt's number, in hexadecimal. Missing if there is no such line. */
+            line?: string;
+            /** @description The hash of leaf 0, in hexadecimal. */
+            opening: string;
+            /** @enum {string} */
+            purpose: "opinion" | "comments" | "petition" | "signed_vote";
+            restores: components["schemas"]["ListRestore"][];
+            /** @enum {string} */
+            state: "draft" | "published" | "open" | "closed" | "cancelled";
+            title: string;
+        };
         /** @description A free-text comment by an owner. */
         ListRemark: {
             /**
@@ -10252,6 +10606,19 @@ export interface components {
              */
             paragraph?: number;
             text: string;
+        };
+        /** @description A restore from a backup while the list ran. */
+        ListRestore: {
+            /**
+             * Format: int64
+             * @description When, in milliseconds since 1970, as in the signed end.
+             */
+            at: number;
+            /**
+             * Format: int64
+             * @description The number of the last line in the backup. Those that came between the backup and `at` are lost.
+             */
+            kept: number;
         };
         /** @description A scan of a signed sheet or of a proxy's mandate. */
         ListScan: {
@@ -10277,6 +10644,16 @@ export interface components {
              * @description The cost that the list's text names, in fen (0.01 yuan). Missing if it names none, or leaves any doubt.
              */
             suggested_amount?: number;
+        };
+        /** @description The signed tally with which a list or petition ended. */
+        ListSignedEnd: {
+            /** @description SHA-256 of the signed text. */
+            digest: string;
+            /**
+             * Format: date-time
+             * @description From when changes would show: the publication, or the upgrade if a program before 0.4.0 published it.
+             */
+            proved_from: string;
         };
         /** @description The voters with a valid response, in the order of the roll. */
         ListTable: {
@@ -10594,7 +10971,7 @@ export interface components {
              */
             due: string;
             /** @enum {string} */
-            duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement";
+            duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement" | "follow_decision";
             law: components["schemas"]["Citation"];
         };
         MeetingMember: {
@@ -10809,7 +11186,9 @@ export interface components {
              * @description The role that published the list in the name of another body (代录).
              * @enum {string}
              */
-            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff";
+            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
+            /** @description Present once it has ended, unless a program before 0.4.0 ended it. There is then an `evidence.zip`. */
+            signed_end?: components["schemas"]["ListSignedEnd"];
             /**
              * @description A list stays `open` after `closes_at`, until the staff close it or `entry_ends_at` is reached.
              * @enum {string}
@@ -11348,6 +11727,7 @@ export interface components {
             about: string;
             /** @description Phone number or another way to reach the objector. Stored encrypted. */
             contact: string;
+            flat?: components["schemas"]["Unit"] | null;
             /** @description The objector's name (姓名). Stored encrypted, and published masked, like `王**`. */
             name: string;
             /** @description The objector's room number (房号). Stored encrypted. */
@@ -11418,7 +11798,10 @@ export interface components {
         };
         /** @description The chair's settings for opening the voting. */
         NewOpening: {
-            /** @description Independent parties that monitor and cosign the public log. */
+            /**
+             * @description Independent parties that are to cosign the public log. The service collects no cosignatures, so the audit of its record
+             *     remarks on each party that is named here.
+             */
             cosigners?: components["schemas"]["NewCosigner"][];
             /**
              * Format: date-time
@@ -11890,7 +12273,7 @@ export interface components {
              * @description Present if the signature names another body than the staff's own (代录).
              * @enum {string}
              */
-            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff";
+            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
             /** @description Warnings about periods that are too short, in Chinese and English. */
             warnings: string[];
             window?: components["schemas"]["Days"];
@@ -11903,6 +12286,38 @@ export interface components {
             places: string[];
             /** @description First and last day of the period that the notice is about. */
             window?: components["schemas"]["Days"];
+        };
+        /** @description When and how a ballot came. Nobody knows its choices. */
+        ObjectedBallot: {
+            /**
+             * Format: date-time
+             * @description To the minute. For a paper, the time at which the tellers entered its envelope.
+             */
+            at: string;
+            /** @enum {string} */
+            channel: "electronic" | "paper" | "assisted";
+            /**
+             * @description How the voter was recognised.
+             * @enum {string}
+             */
+            level: "sms" | "witness" | "official" | "digits";
+            /** @description False if the ballot is void, or another one took its place. */
+            stands: boolean;
+            /** @description The names of the witnesses. For a paper, the teller who entered it. */
+            witnesses: string[];
+        };
+        /** @description The ballots of the flat that an objection is about. */
+        ObjectedFlat: {
+            /** @description The flat's voters. Empty if the poll's roll does not have the flat. */
+            voters: components["schemas"]["ObjectedVoter"][];
+        };
+        /** @description A voter, and how the ballots in their name came. */
+        ObjectedVoter: {
+            /** @description Oldest first. */
+            ballots: components["schemas"]["ObjectedBallot"][];
+            /** @description The signed extract (参加证明), if the result is published and a ballot of this voter was counted. */
+            extract?: string;
+            voter: components["schemas"]["RollVoter"];
         };
         /** @description An objection in the staff's list. */
         ObjectionListed: components["schemas"]["ObjectionShown"] & {
@@ -11917,6 +12332,8 @@ export interface components {
         /** @description The objector and the objection's text. */
         ObjectionLooked: {
             contact: string;
+            /** @description The flat that the objection is about, if the objector named one apart from `room`. */
+            flat?: components["schemas"]["Address"];
             name: string;
             room: string;
             text: string;
@@ -12066,7 +12483,7 @@ export interface components {
              * @description The kind of duty. More kinds may be added later.
              * @enum {string}
              */
-            duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement";
+            duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement" | "follow_decision";
             law: components["schemas"]["Citation"];
             /** @description The id of the related poll, term, event, meeting or petition. For a periodic duty, the last day of the period. */
             subject: string;
@@ -12257,6 +12674,11 @@ export interface components {
             left_out: boolean;
             /** @description The latest response, even if a co-owner or the staff entered it. */
             line?: components["schemas"]["OwnLine"];
+            /**
+             * @description A receipt for each of the voter's lines, oldest first, also for those that the staff entered. Empty if a program before
+             *     0.4.0 ended the list.
+             */
+            receipts: components["schemas"]["ListReceipt"][];
             /** @description The flats for which the owner answers. */
             units: components["schemas"]["Address"][];
         };
@@ -12301,6 +12723,8 @@ export interface components {
         OwnSignature: {
             /** @description The owner's latest signature or withdrawal. */
             line?: components["schemas"]["OwnSignatureLine"];
+            /** @description The receipt for `line`. Missing if the petition was abandoned, or handed in under a program before 0.4.0. */
+            receipt?: components["schemas"]["ListReceipt"];
             signed: boolean;
             /** @description True if there is no roll and this phone has signed for another flat, which `line` then names. A phone signs only once. */
             signed_for_other_flat?: boolean;
@@ -12757,6 +13181,8 @@ export interface components {
              *     changes in the total area would reveal who signed.
              */
             signed?: components["schemas"]["Counted"];
+            /** @description Present once it is handed in, unless that was under a program before 0.4.0. */
+            signed_end?: components["schemas"]["ListSignedEnd"];
             /**
              * Format: int64
              * @description The number of signers. For a petition without a roll, it is present only together with `signed`. Otherwise anybody could
@@ -12798,6 +13224,8 @@ export interface components {
             csv?: string;
             /** @description The initiator can enter these signatures again, after asking the owners. */
             doubtful_withdrawals: components["schemas"]["DoubtfulWithdrawal"][];
+            /** @description Whether the caller can download `evidence.zip`. */
+            has_evidence: boolean;
             /** @description Whether the estate has a supervisor, who can see the petition in the staff pages. */
             has_supervisor: boolean;
             petition: components["schemas"]["Petition"];
@@ -13173,7 +13601,7 @@ export interface components {
              * @description The role that runs the poll in the name of a convener for whom it does not speak (代录).
              * @enum {string}
              */
-            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff";
+            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
             /** @description If this is a re-vote, the id of the poll that ended in a tie. */
             revote_of?: string;
             roll?: components["schemas"]["RollPublished"];
@@ -13192,6 +13620,23 @@ export interface components {
             struck: components["schemas"]["StruckShown"][];
             text: string;
             title: string;
+        };
+        /** @description The statement of a time stamp. The service has not checked the authority's signature. */
+        PollTimeStamp: {
+            /** @description SHA-256 of the file, hexadecimal. */
+            digest: string;
+            /**
+             * Format: date-time
+             * @description The authority's time.
+             */
+            time: string;
+        };
+        /** @description The time stamps that a poll has got so far. */
+        PollTimeStamps: {
+            /** @description The stamp of `certificate.jws`. */
+            certificate?: components["schemas"]["PollTimeStamp"];
+            /** @description The stamp of `opening.json`. */
+            opening?: components["schemas"]["PollTimeStamp"];
         };
         /** @description The caller's pending tasks in a poll. */
         PollWork: {
@@ -13461,7 +13906,7 @@ export interface components {
              * @description Present if the estate's staff signed the notice as another body, or beside one (代录).
              * @enum {string}
              */
-            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff";
+            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
             window?: components["schemas"]["Days"];
         };
         /** @description The public view of an estate's petitions. */
@@ -13497,6 +13942,8 @@ export interface components {
              * @description How many receipts for lost ballots were submitted. Missing if there are none.
              */
             lost_receipts?: number;
+            /** @description Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled. */
+            never_began?: boolean;
             /**
              * Format: date-time
              * @description The nomination deadline that was announced to owners. Present only in the state `nominating`. Even after this deadline,
@@ -13565,7 +14012,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            by: "chair" | "member" | "supervisor" | "operator" | "staff";
+            by: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
         };
         /** @description A row beside a question. */
         QuestionRow: components["schemas"]["At"] & {
@@ -13677,7 +14124,7 @@ export interface components {
         /** @description A signer whose entries are marked 代录, with the role that the mark names. */
         RelayedSigner: {
             /** @enum {string} */
-            by: "chair" | "member" | "supervisor" | "operator" | "staff";
+            by: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
             /** @enum {string} */
             signer: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
         };
@@ -14043,6 +14490,8 @@ export interface components {
             is_first: boolean;
             /** @description What it waits for, in a line. */
             note: components["schemas"]["Words"];
+            /** @description The id of the petition that it answers. */
+            petition?: string;
             /** @description How many of its `stages` it has reached. */
             stage: number;
             stages: number;
@@ -14606,7 +15055,7 @@ export interface components {
              * @description Present if the notice's signature gets the mark 代录.
              * @enum {string}
              */
-            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff";
+            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
             /**
              * @description The poll's state after the step.
              * @enum {string}
@@ -14651,7 +15100,7 @@ export interface components {
             advice?: components["schemas"]["Words"];
             /**
              * @description `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`, `nomination_runs`, `namesakes`, `unreachable`,
-             *     `seats_changed`,
+             *     `seats_changed`, `petition_limit`, `candidate_trustee`,
              *     `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`, `group_limit`, `no_https`, `single_trustee`,
              *     `no_spare_trustee`, `undelivered`, `unreached`, `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be added.
              */
@@ -14752,7 +15201,7 @@ export interface components {
              * @description The role that did it. `staff` if that was not recorded.
              * @enum {string}
              */
-            by: "chair" | "member" | "supervisor" | "operator" | "staff";
+            by: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
             /**
              * @description Missing if none was given.
              * @enum {string}
@@ -14768,8 +15217,13 @@ export interface components {
              * @enum {string}
              */
             scope: "files" | "text" | "everything" | "replaced";
+            /**
+             * Format: date-time
+             * @description When `chair` and `member` leave `undoable_by`. Missing if they are not in it.
+             */
+            staff_undo_until?: string;
             /** @description The roles that can undo it now. A supervisor or operator who is also chair or member counts as that. */
-            undoable_by: ("chair" | "member" | "supervisor" | "operator" | "staff")[];
+            undoable_by: ("chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member")[];
             /** @description Whether it was undone, so that the text is public again. */
             undone: boolean;
         };
@@ -14886,7 +15340,7 @@ export interface components {
             /** Format: date */
             due: string;
             /** @enum {string} */
-            duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement";
+            duty: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement" | "follow_decision";
             /** @description The id of the event that caused the duty. Such a duty stays in the list until the committee marks it as done. */
             event?: string;
             /** @description The name of the member concerned. */
@@ -15488,6 +15942,13 @@ export interface components {
             needed: components["schemas"]["Counted"];
             took_part: components["schemas"]["Counted"];
         };
+        /** @description The year in which the owners would vote on a poll that is begun today, for its title. */
+        VotingYears: {
+            /** Format: int32 */
+            election: number;
+            /** Format: int32 */
+            other: number;
+        };
         /** @description A voter who gets a paper. */
         WantedPaper: {
             /**
@@ -16066,7 +16527,7 @@ export interface operations {
                              * @description The role that entered it in the name of another body (代录).
                              * @enum {string}
                              */
-                            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff";
+                            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
                             /** @description The body that signs a typed entry with `relayed_by`. */
                             signer?: string;
                             /** @enum {string} */
@@ -17577,6 +18038,42 @@ export interface operations {
             };
         };
     };
+    lists_download_full_evidence: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A zip */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     lists_list_households: {
         parameters: {
             query?: {
@@ -18453,6 +18950,42 @@ export interface operations {
             };
         };
     };
+    meetings_download_meeting_evidence: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The meeting's id. */
+                meeting: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A zip */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     meetings_print_meeting_minutes: {
         parameters: {
             query?: never;
@@ -18991,6 +19524,42 @@ export interface operations {
             };
         };
     };
+    petitions_download_petition_evidence: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A zip */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     petitions_print_petition: {
         parameters: {
             query?: never;
@@ -19054,6 +19623,8 @@ export interface operations {
                         /** @description The items, in a fixed order. */
                         items: {
                             id: string;
+                            /** @description Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled. */
+                            never_began?: boolean;
                             /**
                              * @description The poll's state.
                              * @enum {string}
@@ -21606,6 +22177,47 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ObjectionListed"];
+                };
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    objections_look_at_ballots: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The objection's number. */
+                objection: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The flat's voters and their ballots */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ObjectedFlat"];
                 };
             };
             /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
@@ -29486,7 +30098,7 @@ export interface operations {
                              * @description The role that entered it in the name of another body (代录).
                              * @enum {string}
                              */
-                            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff";
+                            relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
                             /** @description The body that signs a typed entry with `relayed_by`. */
                             signer?: string;
                             /** @enum {string} */
@@ -29499,6 +30111,74 @@ export interface operations {
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_show_board_checkpoint: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The signed head */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BoardCheckpoint"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_show_board_log: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The log */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BoardLeaves"];
                 };
             };
             /** @description A problem */
@@ -29589,6 +30269,42 @@ export interface operations {
                 content: {
                     "image/jpeg": string;
                     "application/pdf": string;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_download_entry_evidence: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The entry's id. */
+                entry: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A zip */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
                 };
             };
             /** @description A problem */
@@ -29945,6 +30661,45 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_download_own_evidence: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The initiator's pass */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The petition's id. */
+                petition: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A zip */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
+                };
             };
             /** @description A problem */
             default: {
@@ -30424,6 +31179,42 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ListComments"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_download_public_evidence: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The list's id. */
+                list: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A zip */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/zip": string;
                 };
             };
             /** @description A problem */
@@ -31100,6 +31891,8 @@ export interface operations {
                         /** @description The items, in a fixed order. */
                         items: {
                             id: string;
+                            /** @description Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled. */
+                            never_began?: boolean;
                             /**
                              * @description The poll's state.
                              * @enum {string}
@@ -31111,6 +31904,43 @@ export interface operations {
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
                     };
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    lists_show_receipt_status: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The receipt's whole note, in base64url without padding */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The hashes in the receipt's place */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListReceiptStatus"];
                 };
             };
             /** @description A problem */
@@ -32168,6 +32998,40 @@ export interface operations {
             };
         };
     };
+    counting_download_certificate_stamp: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A time stamp */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/timestamp-reply": string;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     voting_ask_challenge: {
         parameters: {
             query?: never;
@@ -32712,6 +33576,40 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ObjectionTaken"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    counting_download_opening_stamp: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A time stamp */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/timestamp-reply": string;
                 };
             };
             /** @description A problem */
@@ -33390,6 +34288,41 @@ export interface operations {
             };
         };
     };
+    counting_show_time_stamps: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The time stamps */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PollTimeStamps"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     voting_find_trackers: {
         parameters: {
             query?: never;
@@ -33521,6 +34454,42 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    counting_download_extract: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The voter's number on the roll. */
+                number: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A signed note */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/plain": string;
+                };
             };
             /** @description A problem */
             default: {

@@ -29,14 +29,14 @@ export const bracketed = ({ zh, en }: Said): Said => said(`（${zh}）`, ` (${en
 /** Names in a row. */
 export const listed = (all: readonly Said[]): Said => said(all.map(({ zh }) => zh).join('、'), all.map(({ en }) => en).join(', '));
 
-/** `监票计票：王小明`. */
+/** `计票人：王小明`. */
 export const labelled = (label: Said, what: Said | string): Said => at(label.zh, label.en, typeof what === 'string' ? said(what, what) : what);
 
 export const ROLES: Readonly<Record<Grant, Said>> = {
   chair: said('组长', 'chair'),
   member: said('成员', 'member'),
   supervisor: said('街道社区监督', 'supervisor'),
-  teller: said('监票计票', 'teller'),
+  teller: said('计票人', 'teller'),
   canvasser: said('三长（上门）', 'canvasser'),
   auditor: said('审计', 'auditor'),
   property_company: said('物业', 'property company'),

@@ -28,7 +28,7 @@ it('a member answers with keys and clicks, and changes the answer later', async 
   await stage.object('我家是 89.56 平方米，名册上写错了。');
   await stage.object('车位怎么不算？');
   const { page, complaints, outside, close } = await sitDown(browser, program, stage.members[0]!);
-  await page.getByRole('link', { name: '2 条异议等您答复' }).click();
+  await page.getByRole('link', { name: '2 条异议等待答复' }).click();
   await page
     .getByText(/还有 \d+ 天(?: \d+ 小时)?，到/)
     .first()
@@ -84,7 +84,7 @@ it('a member answers with keys and clicks, and changes the answer later', async 
 it('many that say the same get one answer', async () => {
   for (const text of ['不同意。', '不同意！', '不同意！！']) await stage.object(text);
   const { page, close } = await sitDown(browser, program, stage.members[0]!);
-  await page.getByRole('link', { name: '4 条异议等您答复' }).click();
+  await page.getByRole('link', { name: '4 条异议等待答复' }).click();
   await page
     .getByRole('button', { name: /看全文/ })
     .nth(1)

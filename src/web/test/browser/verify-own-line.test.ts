@@ -72,7 +72,9 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
 
   // The chair's full form is counted again, and shows what his line says.
   const session = await program.ok<{ access_token: string }>('POST', '/api/v1/sessions', { body: { login: estate.chair.login, password: PASSWORD } });
-  const full = await context.request.get(`${program.url}${estate.path}/lists/${id}/evidence.zip`, { headers: { Authorization: `Bearer ${session.access_token}` } });
+  const full = await context.request.get(`${program.url}${estate.path}/lists/${id}/evidence.zip`, {
+    headers: { Authorization: `Bearer ${session.access_token}` },
+  });
   await page.locator('input[type=file]').setInputFiles({ name: 'evidence.zip', mimeType: 'application/zip', buffer: await full.body() });
   await page.getByRole('heading', { name: '重算结果一致' }).waitFor();
   expect(await page.locator('.verdict .own').innerText()).toMatch(/3栋1单元101.*同意。已计入/);

@@ -50,6 +50,10 @@ pub(super) const TABLE: &[Known] = &[
     Known { method: "GET", path: "/api/v1/public/polls/{poll}/result", who: Anybody, body: none, done: 404 },
     Known { method: "GET", path: "/api/v1/public/polls/{poll}/certificate.jws", who: Anybody, body: none, done: 404 },
     Known { method: "GET", path: "/api/v1/public/polls/{poll}/participants", who: Anybody, body: none, done: 409 },
+    Known { method: "GET", path: "/api/v1/public/polls/{poll}/voters/{number}/extract", who: Anybody, body: none, done: 409 },
+    Known { method: "GET", path: "/api/v1/public/polls/{poll}/time-stamps", who: Anybody, body: none, done: 200 },
+    Known { method: "GET", path: "/api/v1/public/polls/{poll}/opening.tsr", who: Anybody, body: none, done: 404 },
+    Known { method: "GET", path: "/api/v1/public/polls/{poll}/certificate.tsr", who: Anybody, body: none, done: 404 },
     Known {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/secrecy",

@@ -279,6 +279,14 @@ pub(super) const TABLE: &[Known] = &[
         done: 200,
     },
     Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look",
+        who: Roles(&["supervisor"]),
+        body: none,
+        // The objection is about the roll.
+        done: 404,
+    },
+    Known {
         method: "PUT",
         path: "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer",
         who: Roles(PREPARE),

@@ -7,6 +7,7 @@ mod progress;
 mod readers;
 mod result;
 mod secrecy;
+mod time_stamps;
 mod trustee;
 
 pub(in crate::api::routes) use files::HEAD_PATHS;
@@ -20,5 +21,6 @@ pub(in crate::api::routes) fn routes(router: &mut Router) {
     result::routes(router);
     participants::routes(router);
     secrecy::routes(router);
+    time_stamps::routes(router);
     trustee::routes(router);
 }

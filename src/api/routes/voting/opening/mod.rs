@@ -28,7 +28,8 @@ struct NewOpening {
     /// The latest time to which the voting may be extended. If omitted, it cannot be extended.
     #[schema(format = DateTime, max_length = 40, nullable = false)]
     extend_until: Option<String>,
-    /// Independent parties that monitor and cosign the public log.
+    /// Independent parties that are to cosign the public log. The service collects no cosignatures, so the audit of its record
+    /// remarks on each party that is named here.
     #[serde(default)]
     #[schema(max_items = 8)]
     cosigners: Vec<NewCosigner>,

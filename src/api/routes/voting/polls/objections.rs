@@ -176,8 +176,13 @@ struct ObjectedBallot {
 
 impl From<VoterCasts> for ObjectedVoter {
     fn from(VoterCasts { voter, casts, extract }: VoterCasts) -> Self {
-        let to_view =
-            |Cast { at, channel, level, witnesses, stands }| ObjectedBallot { at: to_rfc3339(at), channel, level, witnesses, stands };
+        let to_view = |Cast { at, channel, level, witnesses, stands }| ObjectedBallot {
+            at: to_rfc3339(at),
+            channel,
+            level,
+            witnesses,
+            stands,
+        };
         Self { voter: voter.into(), ballots: casts.into_iter().map(to_view).collect(), extract }
     }
 }

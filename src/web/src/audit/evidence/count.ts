@@ -76,7 +76,8 @@ export function countLines({ purpose, questions }: Opening, lines: readonly Line
   }
 
   const voters = electorate.voters.map(({ area }, position) => ({ weight: { people: 1n, area: BigInt(area) }, line: counting.get(position) }));
-  const weigh = (isAdded: (line: Line | undefined) => boolean): Weight => voters.reduce((sum, { weight, line }) => (isAdded(line) ? add(sum, weight) : sum), ZERO);
+  const weigh = (isAdded: (line: Line | undefined) => boolean): Weight =>
+    voters.reduce((sum, { weight, line }) => (isAdded(line) ? add(sum, weight) : sum), ZERO);
   const answered = weigh((line) => line !== undefined);
   const silent = add(
     weigh((line) => line === undefined),

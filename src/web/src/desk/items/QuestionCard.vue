@@ -73,7 +73,7 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
     <div v-if="asksForSubject" class="field">
       <label :for="`${id}-subject`">{{ say(WHICH_SUBJECT) }}</label>
       <select :id="`${id}-subject`" v-model="question.subject">
-        <option v-for="[key, { name }] in MATTERS" :key="key" :value="key">{{ say(name) }}</option>
+        <option v-for="[ key, { name } ] in MATTERS" :key="key" :value="key">{{ say(name) }}</option>
       </select>
     </div>
     <p class="soft">{{ say(isChoice ? choiceRuleSaid(subject?.special ? 'special' : 'ordinary', false) : majorityOf(question.subject)) }}</p>

@@ -13,7 +13,8 @@ import { T } from './words.ts';
 const { path, list } = defineProps<{ path: ListPath; list: NamedList }>();
 const provedFrom = computed(() => describeProvedFrom(list));
 const { sending, problem, send } = useForm();
-const saveFullForm = (): Promise<void> => send(async () => saveBytes(await download(listFileUrl(path, 'evidence.zip')), `${list.title} ${say(T.evidenceFile)}.zip`));
+const saveFullForm = (): Promise<void> =>
+  send(async () => saveBytes(await download(listFileUrl(path, 'evidence.zip')), `${list.title} ${say(T.evidenceFile)}.zip`));
 </script>
 
 <template>

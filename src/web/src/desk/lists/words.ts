@@ -136,10 +136,7 @@ export const T = {
   saveCsv: said('下载原始数据', 'Download the file it is made from'),
   table: said('汇总表', 'table to hand in'),
   evidenceFile: said('证据文件', 'Evidence file'),
-  evidenceNote: said(
-    '有人质疑的，请他核对：事后有没有改过，查得出来。',
-    'Whoever doubts the result can check that nothing was changed afterwards.',
-  ),
+  evidenceNote: said('有人质疑的，请他核对：事后有没有改过，查得出来。', 'Whoever doubts the result can check that nothing was changed afterwards.'),
   saveFullEvidence: said('下载完整的证据文件', 'Download the full evidence file'),
   fullEvidenceHint: said(
     '完整的文件可以重新计票，里面有姓名和各户的选择，只交给街道或法院。下载会记入操作记录。',

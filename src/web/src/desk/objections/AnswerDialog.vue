@@ -38,7 +38,10 @@ const looked = ask(() => read(api.POST('/api/v1/communities/{community}/polls/{p
 const place = usePlace();
 const isSupervisor = computed(() => rolesIn(place.community.value).includes('supervisor'));
 const FLAT = said('异议针对：', 'About the flat: ');
-const ASK_SUPERVISOR = said('这一户的票是什么时候、怎么来的，只有监督人员能查。答复以前，可以请他们打开这条异议看一看。', 'Only a supervisor can see when and how this flat’s ballot came. Before answering, you can ask one to open this objection.');
+const ASK_SUPERVISOR = said(
+  '这一户的票是什么时候、怎么来的，只有监督人员能查。答复以前，可以请他们打开这条异议看一看。',
+  'Only a supervisor can see when and how this flat’s ballot came. Before answering, you can ask one to open this objection.',
+);
 
 /** As the service has it now: a colleague may have answered meanwhile. */
 const current = shallowRef(objection);

@@ -56,7 +56,9 @@ function named(links: readonly Schema<'TrusteeLink'>[]): void {
 const STANDINGS = { done: T.done, now: T.next, waits: T.waits, later: T.later };
 /** Until a trustee has handed in something, the links may not have been sent. */
 const needsLinks = computed(() => leads.value && asked.value?.trustees?.messages.length === 0);
-const next = computed(() => steps.value.find(({ name, standing }) => standing === 'now' || (name === 'keys' && standing === 'waits' && needsLinks.value))?.name);
+const next = computed(
+  () => steps.value.find(({ name, standing }) => standing === 'now' || (name === 'keys' && standing === 'waits' && needsLinks.value))?.name,
+);
 const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'SlipsOfStair'>) => number): number =>
   stairs.reduce((all, stair) => all + of(stair), 0);
 </script>

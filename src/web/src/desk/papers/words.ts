@@ -222,7 +222,8 @@ export const SEALS = {
 export function describeSeal({ sealed_at: sealed, envelopes, tellers, valid }: Schema<'BoxSeal'>): Said {
   const state =
     tellers.length > 1 ? said(`两人已确认，已计入 ${valid} 个`, `confirmed by two; ${valid} count`) : said('等另一位计票人确认', 'waits for the other teller');
-  const earlier = tellers.length > 1 && valid < envelopes ? said('（截止以前登记过的不在内，照样算数）', ', beside those recorded before the end') : said('', '');
+  const earlier =
+    tellers.length > 1 && valid < envelopes ? said('（截止以前登记过的不在内，照样算数）', ', beside those recorded before the end') : said('', '');
   return said(
     `${moment(sealed).zh} 封箱，${envelopes} 个信封。${state.zh}${earlier.zh}`,
     `sealed ${moment(sealed).en} with ${envelopes} envelopes: ${state.en}${earlier.en}`,

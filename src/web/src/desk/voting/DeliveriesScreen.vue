@@ -108,7 +108,7 @@ function record(): void {
           <ChoiceField v-model="how" class="inline" :label="say(T.how)" :choices="ways" />
           <div v-if="missed.size > 0" class="panel bad" role="alert">
             <p>✗ {{ say(T.missed) }}</p>
-            <p v-for="[typed, why] in missed" :key="typed"><strong>{{ typed }}</strong> {{ why }}</p>
+            <p v-for="[ typed, why ] in missed" :key="typed"><strong>{{ typed }}</strong> {{ why }}</p>
             <button type="button" class="small-button" @click="missed.clear()">{{ say(T.forgetMissed) }}</button>
           </div>
           <button type="submit" class="button main">{{ say(T.noteDelivery) }}</button>

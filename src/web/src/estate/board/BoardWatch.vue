@@ -71,7 +71,12 @@ const T = {
 </script>
 
 <template>
-  <div v-if="watchQuery.value && watchQuery.value.outcome !== 'included'" class="panel" :class="watchQuery.value.outcome === 'lost' ? 'warn' : 'bad'" role="alert">
+  <div
+    v-if="watchQuery.value && watchQuery.value.outcome !== 'included'"
+    class="panel"
+    :class="watchQuery.value.outcome === 'lost' ? 'warn' : 'bad'"
+    role="alert"
+  >
     <p><b>{{ say(WARNINGS[watchQuery.value.outcome].verdict) }}</b> {{ say(WARNINGS[watchQuery.value.outcome].advice) }}</p>
     <button v-if="watchQuery.value.outcome !== 'lost'" type="button" class="button" @click="saveCheckpoint(watchQuery.value.kept)">{{ say(T.save) }}</button>
     <button type="button" class="button" @click="startAnew(watchQuery.value.head.checkpoint)">{{ say(T.dismiss) }}</button>

@@ -21,10 +21,7 @@ export const T = {
     '谁都可以核对这里的结果事后有没有被改；存了回执的，扫回执上的码，还能查到自己那一条。',
     'Anybody can check that this was not changed afterwards. Scan a receipt that you kept to find your own entry too.',
   ),
-  evidenceLimits: said(
-    '查不出来的：登记当时就作假的记录，和名册本身的错误。',
-    'It cannot show an entry that was forged at the time, or an error in the roll.',
-  ),
+  evidenceLimits: said('查不出来的：登记当时就作假的记录，和名册本身的错误。', 'It cannot show an entry that was forged at the time, or an error in the roll.'),
   checkResult: said('核对结果，打印核验报告', 'Check it, and print a report'),
   saveEvidence: said('下载证据文件', 'Download the evidence file'),
   withdrawalReceipt: said('撤回的回执', 'The receipt for the withdrawal'),

@@ -64,7 +64,9 @@ const showPicture = (): void => section.value?.scrollIntoView();
             class="quiet"
             :aria-pressed="number === chosen?.number"
             @click="chosenNumber = number"
-            >{{ say(nameLine(number)) }}</button
+            >{{
+              say(nameLine(number))
+            }}</button
           >
         </div>
       </template>

@@ -40,7 +40,9 @@ function listListChecks({ hashes, lines, statuses, end: { totals } }: ListEviden
     ? said(`${all} 条记录逐条验过，与结束时的签名相符。`, `${all} lines were checked one by one against the signed end.`)
     : said(`${all} 条记录的校验码与结束时的签名相符。`, `The hashes of ${all} lines agree with the signed end.`);
   const counted = joinSentences([
-    statuses ? said('人数、面积逐条重算，与签名的合计相同。', 'People and area were counted again, and agree.') : said('各项合计彼此相符。', 'The totals agree with each other.'),
+    statuses
+      ? said('人数、面积逐条重算，与签名的合计相同。', 'People and area were counted again, and agree.')
+      : said('各项合计彼此相符。', 'The totals agree with each other.'),
     totals?.verdict !== undefined && said('结论符合民法典第二百七十八条。', 'The verdict follows by article 278 of the Civil Code.'),
   ]);
   return [toPassedRow(said('记录', 'Lines'), seen), ...(totals ? [toPassedRow(said('合计', 'Totals'), counted)] : [])];
@@ -50,11 +52,17 @@ function listChecks({ board, list, stamps }: Evidence): Row[] {
   const stamped = stamps.map(({ file, time }): Row => {
     const when = moment(time);
     const what = file.includes('board') ? said('公告栏防改码', 'the board’s checkpoint') : said('签名的结果', 'the signed end');
-    const text = said(`写着${what.zh}在 ${when.zh} 已经存在。没有检查时间戳机构的签名。`, `It says that ${what.en} existed on ${when.en}. The authority’s signature was not checked.`);
+    const text = said(
+      `写着${what.zh}在 ${when.zh} 已经存在。没有检查时间戳机构的签名。`,
+      `It says that ${what.en} existed on ${when.en}. The authority’s signature was not checked.`,
+    );
     return { label: E.stamps, text, tone: 'open' };
   });
   return [
-    toPassedRow(said('文件', 'Files'), said('证据文件齐全，每个文件都与小区的签名相符。', 'The file is complete, and each part matches the estate’s signature.')),
+    toPassedRow(
+      said('文件', 'Files'),
+      said('证据文件齐全，每个文件都与小区的签名相符。', 'The file is complete, and each part matches the estate’s signature.'),
+    ),
     ...(board ? listBoardChecks(board) : []),
     ...(list ? listListChecks(list) : []),
     ...stamped,
@@ -95,7 +103,10 @@ function listListNotes({ opening, wording, end }: ListEvidence): (Said | false)[
     !wording && said('正文已撤下，文件里没有。', 'The text was taken down, and is not in the file.'),
     lapsed > 0 && said(`另有 ${lapsed} 人结束时已不在名册上，没有计入。`, `Not counted, as no longer on the roll at the end: ${lapsed}.`),
     end.joined > 0 &&
-      said(`前 ${end.joined} 条是系统升级以前记的，只能证明 ${proved.zh} 以后没有改过。`, `Lines 1 to ${end.joined} are from before an upgrade, and are proved only from ${proved.en}.`),
+      said(
+        `前 ${end.joined} 条是系统升级以前记的，只能证明 ${proved.zh} 以后没有改过。`,
+        `Lines 1 to ${end.joined} are from before an upgrade, and are proved only from ${proved.en}.`,
+      ),
     ...end.restores.map(({ at, kept }) =>
       said(
         `系统声明 ${moment(at).zh} 从备份恢复过：备份里有前 ${kept} 条，此后到恢复时记下的都丢了。`,
@@ -109,8 +120,15 @@ const listBoardNotes = ({ leaves, leaf }: BoardEvidence): (Said | false)[] =>
   leaves.map((own) => {
     if (own.type === 'entry') return false;
     const { zh, en } = moment(own.at);
-    if (own.type === 'restore') return said(`系统声明 ${zh} 从备份恢复过公告栏，备份以后发的公告丢了。`, `The service declares a restore of the board on ${en}. Entries since the backup were lost.`);
-    return leaf.number < own.next && said(`这条公告是系统升级以前发的，只能证明 ${zh} 以后没有改过。`, `This entry is from before an upgrade, and is proved only from ${en}.`);
+    if (own.type === 'restore')
+      return said(
+        `系统声明 ${zh} 从备份恢复过公告栏，备份以后发的公告丢了。`,
+        `The service declares a restore of the board on ${en}. Entries since the backup were lost.`,
+      );
+    return (
+      leaf.number < own.next &&
+      said(`这条公告是系统升级以前发的，只能证明 ${zh} 以后没有改过。`, `This entry is from before an upgrade, and is proved only from ${en}.`)
+    );
   });
 
 function listLimits({ list, form }: Evidence, kept: readonly Judged[]): Row[] {
@@ -121,8 +139,16 @@ function listLimits({ list, form }: Evidence, kept: readonly Judged[]): Row[] {
       kept.length === 0 && said('本次没有核对。', 'None was checked here.'),
     ]),
   };
-  const key = { label: said('是不是本小区签的', 'Whose key'), text: said('须把小区印记与楼道里张贴的比对。', 'Compare the fingerprint with the poster in the stair.') };
-  if (!list) return [{ label: said('内容是否属实', 'Whether it is true'), text: said('公告写的事，须查原始材料。', 'See the papers behind what the entry says.') }, anew, key];
+  const key = {
+    label: said('是不是本小区签的', 'Whose key'),
+    text: said('须把小区印记与楼道里张贴的比对。', 'Compare the fingerprint with the poster in the stair.'),
+  };
+  if (!list)
+    return [
+      { label: said('内容是否属实', 'Whether it is true'), text: said('公告写的事，须查原始材料。', 'See the papers behind what the entry says.') },
+      anew,
+      key,
+    ];
   const sums = {
     label: said('合计是否加对', 'The sums'),
     text: said(
@@ -131,7 +157,10 @@ function listLimits({ list, form }: Evidence, kept: readonly Judged[]): Row[] {
     ),
   };
   return [
-    { label: said('是否本人的意思', 'Who answered'), text: said('当时就冒填的，仍然只有工作人员的说法。须向业主本人核实。', 'A line forged at the time is still only the staff’s word. Ask the owners.') },
+    {
+      label: said('是否本人的意思', 'Who answered'),
+      text: said('当时就冒填的，仍然只有工作人员的说法。须向业主本人核实。', 'A line forged at the time is still only the staff’s word. Ask the owners.'),
+    },
     ...(form === 'public' && list.end.totals ? [sums] : []),
     anew,
     key,
@@ -154,7 +183,9 @@ export function summarizeEvidence({ board, list }: Evidence): Said {
   if (!list) return said(`第 ${board?.leaf.number ?? 0} 号公告与签名的公告栏相符`, `Entry ${board?.leaf.number ?? 0} agrees with the signed board`);
   const { totals } = list.end;
   const people = Number(totals?.answered.people);
-  const ending = totals ? (VERDICTS[totals.verdict ?? ''] ?? said(`${people} 人参加`, `${people} took part`)) : said('已取消，没有结果', 'cancelled, without a result');
+  const ending = totals
+    ? (VERDICTS[totals.verdict ?? ''] ?? said(`${people} 人参加`, `${people} took part`))
+    : said('已取消，没有结果', 'cancelled, without a result');
   const purpose = PURPOSES[list.opening.purpose];
   return said(`${purpose.zh}：${ending.zh}`, `${purpose.en}: ${ending.en}`);
 }
@@ -175,7 +206,9 @@ function describeRefusal(fault: EvidenceFault): Omit<Sheet, 'codes' | 'file' | '
     kept: [],
     result: undefined,
     notes: [],
-    limits: [{ label: said('是谁改的', 'Who changed it'), text: said('文件在下载、转发时也可能损坏或被改动。', 'A file can also be damaged or altered on its way.') }],
+    limits: [
+      { label: said('是谁改的', 'Who changed it'), text: said('文件在下载、转发时也可能损坏或被改动。', 'A file can also be damaged or altered on its way.') },
+    ],
   };
 }
 

@@ -19,7 +19,8 @@ export interface ReceiptStatus {
 async function askService(receipt: Extract<KeptNote, { kind: 'receipt' }>): Promise<ReceiptStatus | EvidenceAddress | undefined> {
   const estate = /^— \S*\/(\w[\w-]*) /m.exec(receipt.note)?.[1];
   if (estate === undefined) return undefined;
-  const get = (path: string, headers: HeadersInit = {}): Promise<Response> => fetch(toEstatePath(estate) + path, { credentials: 'omit', redirect: 'error', headers });
+  const get = (path: string, headers: HeadersInit = {}): Promise<Response> =>
+    fetch(toEstatePath(estate) + path, { credentials: 'omit', redirect: 'error', headers });
   const head = await get('/board/checkpoint');
   if (!head.ok) return undefined;
   const { key } = (await head.json()) as Schema<'BoardCheckpoint'>;

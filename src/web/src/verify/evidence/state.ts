@@ -25,7 +25,8 @@ export function useEvidence() {
       return audited.value && describeEvidence(audited.value, passed ? notes.value.map((kept) => judgeKeptNote(kept, passed)) : [], audited.value.query);
     }),
     /** Reads a text, or the QR code of a picture. */
-    readNote: async (given: string | Blob): Promise<KeptNote | undefined> => readKeptNote(typeof given === 'string' ? given : ((await readPictureCode(given)) ?? '')),
+    readNote: async (given: string | Blob): Promise<KeptNote | undefined> =>
+      readKeptNote(typeof given === 'string' ? given : ((await readPictureCode(given)) ?? '')),
     /** Without a file the service is asked about the note. Returns the file to fetch, if it names one. */
     async addNote(kept: KeptNote): Promise<EvidenceAddress | undefined> {
       notes.value = [...notes.value.filter(({ note }) => note !== kept.note), kept];

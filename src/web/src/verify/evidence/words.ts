@@ -13,7 +13,10 @@ export const E = {
     '记名表决、意见调查、联名和公告的证据文件（evidence.zip）也在这里核对。有回执图片的，直接选那张图片。',
     'The evidence file (evidence.zip) of a signed vote, a survey, a petition or a notice is checked here too. If you have the picture of a receipt, choose it.',
   ),
-  waiting: said('已经读到您留存的回执或防改码。请再选择证据文件（evidence.zip），两者一起核对。', 'What you kept was read. Now choose the evidence file (evidence.zip) to check it against.'),
+  waiting: said(
+    '已经读到您留存的回执或防改码。请再选择证据文件（evidence.zip），两者一起核对。',
+    'What you kept was read. Now choose the evidence file (evidence.zip) to check it against.',
+  ),
   keep: said('核对我留存的回执', 'Check your saved receipt'),
   keepHint: said(
     '只看文件，查不出它是不是整份重做过。打开您保存的回执图片，或公告上二维码的照片，就能查出来。',
@@ -28,7 +31,10 @@ export const E = {
     'This does not prove that owners gave each line: one forged at the time is still only the staff’s word. Nor is the roll proved.',
   ),
   stamps: said('时间戳', 'Time stamps'),
-  stampsHint: said('本页没有检查时间戳机构的签名。拿到该机构的根证书，解压证据文件，再运行：', 'This page did not check the authority’s signature. Get its root certificate, unpack the file, and run:'),
+  stampsHint: said(
+    '本页没有检查时间戳机构的签名。拿到该机构的根证书，解压证据文件，再运行：',
+    'This page did not check the authority’s signature. Get its root certificate, unpack the file, and run:',
+  ),
 } satisfies Readonly<Record<string, Said>>;
 
 const FAULTS: Readonly<Record<EvidenceCheck, Said>> = {
@@ -78,7 +84,10 @@ export const OUTCOMES: Readonly<Record<KeptOutcome, readonly [Said, Said]>> = {
   ],
   unrelated: [
     said('您留存的不是这份文件的', 'What you kept is not about this file'),
-    said('它是本小区另一件事的，没有比对。请打开那件事的证据文件。', 'It is about another matter of this estate, and was not compared. Open that matter’s evidence file.'),
+    said(
+      '它是本小区另一件事的，没有比对。请打开那件事的证据文件。',
+      'It is about another matter of this estate, and was not compared. Open that matter’s evidence file.',
+    ),
   ],
   other_key: [
     said('您留存的不是同一个小区印记签的', 'What you kept was signed by another key'),
@@ -89,15 +98,24 @@ export const OUTCOMES: Readonly<Record<KeptOutcome, readonly [Said, Said]>> = {
   ],
   false_note: [
     said('您留存的签名不对', 'The signature of what you kept is false'),
-    said('签名不对：它被改过，或者复制时损坏了。请用最初保存的那一份。', 'Its signature is false: it was changed, or damaged in copying. Use it as it was first saved.'),
+    said(
+      '签名不对：它被改过，或者复制时损坏了。请用最初保存的那一份。',
+      'Its signature is false: it was changed, or damaged in copying. Use it as it was first saved.',
+    ),
   ],
   receipt_fork: [
     said('记录与您的回执不符', 'The list contradicts your receipt'),
-    said('系统为这一条签过回执，后来却改了或删了它。请留好回执，提出异议。', 'The service signed for this line, and later changed or removed it. Keep the receipt, and object.'),
+    said(
+      '系统为这一条签过回执，后来却改了或删了它。请留好回执，提出异议。',
+      'The service signed for this line, and later changed or removed it. Keep the receipt, and object.',
+    ),
   ],
   checkpoint_fork: [
     said('公告栏与您留存的防改码不符', 'The board contradicts your checkpoint'),
-    said('系统签过这个防改码，后来却改写了公告栏。请留好那张公告，提出异议。', 'The service signed this checkpoint, and later rewrote the board. Keep the notice, and object.'),
+    said(
+      '系统签过这个防改码，后来却改写了公告栏。请留好那张公告，提出异议。',
+      'The service signed this checkpoint, and later rewrote the board. Keep the notice, and object.',
+    ),
   ],
 };
 
@@ -108,7 +126,8 @@ const STATUSES: Readonly<Record<LineStatus, Said>> = {
   lapsed: said('没有计入：结束时已不是名册上的业主。', 'It does not count: at the end the signer was no longer on the roll.'),
 };
 
-export const findTone = (outcome: KeptOutcome): Tone => (outcome === 'included' ? 'passed' : ['lost', 'newer', 'unrelated'].includes(outcome) ? 'open' : 'failed');
+export const findTone = (outcome: KeptOutcome): Tone =>
+  outcome === 'included' ? 'passed' : ['lost', 'newer', 'unrelated'].includes(outcome) ? 'open' : 'failed';
 
 function describeLine({ units, names, answers, comment }: Line, wording: Wording | undefined): Said {
   const chosen = answers.flatMap((options, question) => options.map((option) => wording?.questions[question]?.options[option] ?? `#${option + 1}`));

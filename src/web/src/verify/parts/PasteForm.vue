@@ -16,7 +16,16 @@ const submit = (): void => emit('entered', text.value);
 <template>
   <form class="field entry" @submit.prevent="submit">
     <label :for="id">{{ say(label) }}</label>
-    <textarea :id="id" v-model="text" rows="1" autocomplete="off" autocapitalize="off" spellcheck="false" required @keydown.enter.exact.prevent="submit"></textarea>
+    <textarea
+      :id="id"
+      v-model="text"
+      rows="1"
+      autocomplete="off"
+      autocapitalize="off"
+      spellcheck="false"
+      required
+      @keydown.enter.exact.prevent="submit"
+    ></textarea>
     <button type="submit" class="button">{{ say(W.revealGo) }}</button>
   </form>
 </template>

@@ -40,12 +40,20 @@ const T = {
 const hasVerdicts = computed(() => sheet.result?.figures.some(({ verdict }) => verdict));
 const link = computed(() => `${location.origin}/verify${sheet.query}`);
 
-const titles = computed(() => [S.checked, ...(sheet.kept.length > 0 ? [S.kept] : []), ...(sheet.result ? [sheet.result.title] : []), S.limits, S.codes, T.again]);
+const titles = computed(() => [
+  S.checked,
+  ...(sheet.kept.length > 0 ? [S.kept] : []),
+  ...(sheet.result ? [sheet.result.title] : []),
+  S.limits,
+  S.codes,
+  T.again,
+]);
 function numberTitle(title: Said): string {
   const index = titles.value.indexOf(title);
   return say(said(`${NUMERALS.zh.charAt(index)}、`, `${NUMERALS.en.charAt(index)}. `)) + say(title);
 }
-const describeAll = (all: Weight): Said => said(`全体 ${people(all.people).zh}，${area(all.area).zh}`, `All: ${count(all.people)} people, ${area(all.area).en}`);
+const describeAll = (all: Weight): Said =>
+  said(`全体 ${people(all.people).zh}，${area(all.area).zh}`, `All: ${count(all.people)} people, ${area(all.area).en}`);
 
 /** In points. Below the last, a second page is the lesser evil. */
 const SIZES = [10.5, 10, 9.5, 9, 8.5, 8, 7.5, 7, 6.5];

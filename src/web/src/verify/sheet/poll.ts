@@ -31,10 +31,18 @@ function listPassed(report: RecordView): Row[] {
     countPassed(report.checks.filter(({ check }) => group.includes(check))),
   );
   const paper = count(report.participation?.paper.people ?? 0n);
-  const toRow = (name: Said, checks: number, text: Said): Row => ({ label: said(`${name.zh}（${checks} 项）`, `${name.en} (${checks})`), text, tone: 'passed' });
+  const toRow = (name: Said, checks: number, text: Said): Row => ({
+    label: said(`${name.zh}（${checks} 项）`, `${name.en} (${checks})`),
+    text,
+    tone: 'passed',
+  });
   const rows = [
     toRow(said('文件', 'Files'), files, said('选举档案齐全，每个文件都与清单相符。', 'The record is complete, and each file matches its list.')),
-    toRow(said('约定', 'Terms'), opening, said('名册、事项、规则和计票受托人，都在投票前锁定。', 'Roll, items, rules and trustees were fixed before the vote.')),
+    toRow(
+      said('约定', 'Terms'),
+      opening,
+      said('名册、事项、规则和计票受托人，都在投票前锁定。', 'Roll, items, rules and trustees were fixed before the vote.'),
+    ),
     toRow(
       said('选票', 'Ballots'),
       countPassed(listAllChecks(report)) - files - opening - counting,
@@ -44,7 +52,10 @@ function listPassed(report: RecordView): Row[] {
       ),
     ),
   ];
-  const counted = said('解密证明和签名有效；人数、面积按民法典第二百七十八条重算。', 'Proofs and signatures hold; people and area were counted by article 278.');
+  const counted = said(
+    '解密证明和签名有效；人数、面积按民法典第二百七十八条重算。',
+    'Proofs and signatures hold; people and area were counted by article 278.',
+  );
   return report.stage === 'counted' ? [...rows, toRow(said('计票', 'Count'), counting, counted)] : rows;
 }
 
@@ -92,7 +103,10 @@ const listLimits = ({ madeBy }: RecordView, held: readonly Held[]): Row[] => [
     label: said('是否本人投票', 'Who voted'),
     text:
       madeBy === 'service'
-        ? said('本次表决中，管系统的人在技术上能替没有投票的业主投票。须查参加名单。', 'Whoever runs the service could vote for owners who did not. See the list of who took part.')
+        ? said(
+            '本次表决中，管系统的人在技术上能替没有投票的业主投票。须查参加名单。',
+            'Whoever runs the service could vote for owners who did not. See the list of who took part.',
+          )
         : said('拿到投票通知单的人就能投票。须查参加名单。', 'Whoever holds a slip can vote with it. See the list of who took part.'),
   },
   {
@@ -103,7 +117,10 @@ const listLimits = ({ madeBy }: RecordView, held: readonly Held[]): Row[] => [
     ]),
   },
   { label: said('手机是否如实加密', 'The phones'), text: said('只能由业主在投票时检查。', 'Only the voter can check the encryption, while voting.') },
-  { label: said('纸质选票是否数对', 'The paper count'), text: said('档案里的选择只有合计，须查封存的原票。', 'The record has only its totals. See the sealed ballots.') },
+  {
+    label: said('纸质选票是否数对', 'The paper count'),
+    text: said('档案里的选择只有合计，须查封存的原票。', 'The record has only its totals. See the sealed ballots.'),
+  },
   { label: S.rollLimit, text: S.rollRemedy },
 ];
 
@@ -148,9 +165,18 @@ export function describePoll(opened: AuditedRecord, held: readonly Held[], isDam
     period: valid ? describePeriod(opened) : undefined,
     tone: holds ? 'passed' : 'failed',
     headline: writeHeadline(opened, holds),
-    caveat: holds ? said('这只说明档案里的票没有算错，不证明每一票都是业主本人投的。', 'This shows that the ballots were counted rightly, not that owners cast each themselves.') : conclusion,
+    caveat: holds
+      ? said(
+          '这只说明档案里的票没有算错，不证明每一票都是业主本人投的。',
+          'This shows that the ballots were counted rightly, not that owners cast each themselves.',
+        )
+      : conclusion,
     checked: valid ? listPassed(report) : [{ label: W.failures, text: names, tone: 'failed' }],
-    kept: held.map(({ what, holds: isKept, needs, said: text }) => ({ label: W[what], text, tone: isKept ? 'passed' : needs === undefined ? 'failed' : 'open' })),
+    kept: held.map(({ what, holds: isKept, needs, said: text }) => ({
+      label: W[what],
+      text,
+      tone: isKept ? 'passed' : needs === undefined ? 'failed' : 'open',
+    })),
     result: valid ? describeResult(report) : undefined,
     notes: valid ? listNotes(report) : [],
     limits: listLimits(report, held),

@@ -78,4 +78,8 @@ export const joinSentences = (parts: readonly (Said | undefined | false)[]): Sai
 };
 
 /** In groups of eight. Notices print the first 32 digits. */
-export const groupDigits = (digest: string, digits = 32): string => digest.slice(0, digits).toUpperCase().replace(/.{8}(?=.)/g, '$& ');
+export const groupDigits = (digest: string, digits = 32): string =>
+  digest
+    .slice(0, digits)
+    .toUpperCase()
+    .replace(/.{8}(?=.)/g, '$& ');

@@ -187,7 +187,9 @@ fn measure_whole_reads(world: &World<'_>, meter: &Meter<'_>, survey: &str, circu
     meter.settle();
     for operation in list_whole_reads() {
         let (id, template) = (operation.id.as_str(), operation.known.path);
-        if ["imports_begin", "notices_post_entry"].contains(&id) || (template.contains("{poll}") && !["polls_road", "polls_preview_step"].contains(&id)) {
+        if ["imports_begin", "notices_post_entry"].contains(&id)
+            || (template.contains("{poll}") && !["polls_road", "polls_preview_step"].contains(&id))
+        {
             continue;
         }
         let has_own_list = template.ends_with("/comments") || template.ends_with("/shares");

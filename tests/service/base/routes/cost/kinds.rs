@@ -8,14 +8,14 @@ pub(super) const MEASURED: &str = "
     issues_show_public_issue lists_add_own_line lists_enter_line lists_list_lists lists_list_public_lists lists_list_scans
     lists_show_list lists_show_own_line lists_show_public_list lists_show_public_list_shares
     log_checkpoint log_consistency log_entries log_inclusion me_list_work meetings_list_meetings messages_list
-    nominations_list notices_list notices_list_board notices_list_take_downs notices_post_entry notices_print_entry
+    nominations_list notices_list notices_list_board notices_list_take_downs
     notices_show_board_defaults notices_show_entry objections_list offices_list_overview offices_show_summary
     papers_list papers_list_mandates petitions_create_signer_pass petitions_enter_signature petitions_list_own_petitions
     petitions_list_petitions petitions_list_public_petitions petitions_print_petition_form petitions_request_opening_code
     petitions_request_signer_code petitions_show_own_signature petitions_show_petition petitions_sign_petition
     petitions_strike_signature petitions_withdraw_signature polls_list polls_show
     public_create_owner_pass public_download_entry_annex public_download_frozen_entry public_file public_holders public_list
-    public_list_estates public_list_polls public_list_public_board public_notices public_package public_print_public_entry
+    public_list_estates public_list_polls public_list_public_board public_notices public_package
     public_public_list public_public_rules public_raise public_request_owner_code public_roll public_roll_corrections public_show
     public_show_committee public_show_estate public_show_public_entry public_steps_taken
     rolls_changes rolls_list rolls_list_overlaps rolls_voters slips_list terms_list_terms
@@ -40,15 +40,26 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
     Reading { measured: "counting_record counting_people counting_area", once: "", without_data: "" },
     // Shows or counts every signature. Opening copies every phone number, so that the staff cannot change one afterwards.
     Reading {
-        measured: "petitions_show_own_petition petitions_read_petition petitions_print_own_petition petitions_print_petition",
+        measured: "petitions_show_own_petition petitions_read_petition petitions_print_own_petition petitions_print_petition
+            petitions_download_petition_evidence",
         once: "petitions_open_petition petitions_hand_in_petition",
-        without_data: "",
+        // A petition that needed support, and has it.
+        without_data: "petitions_download_own_evidence",
     },
     // Shows every line or comment. The households are taken along to the doors, where there may be no network.
     Reading {
-        measured: "lists_list_households lists_list_lines lists_list_comments lists_list_public_comments",
+        measured: "lists_list_households lists_list_lines lists_list_comments lists_list_public_comments
+            lists_download_public_evidence lists_download_full_evidence",
         once: "",
         without_data: "",
+    },
+    // Computes the board's tree from one short row for each entry. A stored tree would hide a row that was changed.
+    Reading {
+        measured: "notices_post_entry notices_print_entry public_print_public_entry public_show_board_checkpoint
+            public_show_board_log public_download_entry_evidence",
+        once: "",
+        // A meeting whose resolutions are posted.
+        without_data: "meetings_download_meeting_evidence",
     },
     // Reads an uploaded roll.
     Reading {
@@ -99,6 +110,8 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
         // A count of paper ballots.
         without_data: "papers_print_sheet",
     },
+    // Reads one line while a list runs, and then the hashes of its end. It needs a receipt.
+    Reading { measured: "", once: "", without_data: "lists_show_receipt_status" },
     // Erases an estate, or looks for a text or a file in all that was published.
     Reading {
         measured: "",
@@ -152,7 +165,8 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          notices_show notices_change notices_discard notices_postings notices_post notices_read_taken_down_text
          notices_read_text_to_put_back
          public_notice public_notice_frozen public_notice_print public_notice_text
-         petitions_request_initiator_code petitions_create_initiator_pass petitions_abandon_petition",
+         petitions_request_initiator_code petitions_create_initiator_pass petitions_abandon_petition
+         counting_show_time_stamps counting_download_opening_stamp counting_download_certificate_stamp",
     ),
     (
         "finds one voter by flat, slip, paper or credential, each of which has an index",
@@ -162,7 +176,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          voting_find_receipt voting_find_trackers voting_hand_in_receipt
          slips_reissue slips_code slips_send slips_void slips_deliver slips_take_back slips_record_visit slips_withdraw_visit
          papers_issue papers_hand_over papers_receive papers_enter_envelope papers_discard_entries
-         papers_record_mandate papers_withdraw_mandate",
+         papers_record_mandate papers_withdraw_mandate counting_download_extract objections_look_at_ballots",
     ),
     (
         "takes a page from a table of shares that is kept in memory, like the public roll",
