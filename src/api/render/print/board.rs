@@ -84,8 +84,11 @@ pub(in crate::api) fn render_entry(
     if entry.row.state == EntryState::FilesTakenDown {
         content.annexes.clear();
     }
-    let caption =
-        if content.annexes.is_empty() { "扫码看公告\n核对防改码" } else { "扫码看附件\n核对防改码" };
+    let caption = if content.annexes.is_empty() {
+        "这是防改码\n扫码看公告\n查是否改过"
+    } else {
+        "这是防改码\n扫码看附件\n查是否改过"
+    };
     let check_link = build_check_link(ctx, service, community, &entry.row)?;
     let text = content.to_notice(list_remarks(ctx, entry)?);
     let (issuer, date) = (part_text(&text, Part::Signature), part_text(&text, Part::Date));

@@ -1,6 +1,7 @@
 //! The report on an evidence file for people.
 
 use super::{Checked, words};
+use crate::cli::terminal::printable;
 use crate::cli::verify::sheet::{Code, Finding, Row, Sheet, format_time, label_option, name_verdict, shorten};
 use crate::election::audit::Status;
 use crate::election::evidence::audit::{CheckedBoard, CheckedList, Evidence, EvidenceFault};
@@ -9,6 +10,9 @@ use crate::election::evidence::fingerprint;
 use crate::election::evidence::kept::{Claim, Kept, Outcome, Verdict};
 use crate::election::evidence::list::{LineLeaf, Purpose};
 use crate::election::language::{Language, Text};
+
+/// The most characters of an entry's text that the report quotes.
+const MAX_QUOTE_LEN: usize = 200;
 
 pub(super) fn build_sheet(checked: &Checked, lang: Language) -> Sheet {
     let advice = lang.pick("相同即为同一个文件", "the same for the same file");
@@ -69,12 +73,20 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
     sheet.codes.push(Code { name: lang.pick("小区印记", "Estate's fingerprint"), value: fingerprint(&evidence.key), advice });
     if let Some(board) = &evidence.board {
         add_board(sheet, board);
+        // A list's report has figures of its own, and the entry's text is not compared with them.
+        if let (Some(entry), None) = (&board.entry, &evidence.list) {
+            let text = printable(&entry.text.split_whitespace().collect::<Vec<_>>().join(" "), MAX_QUOTE_LEN);
+            sheet.notes.push(lang.select([format!("公告正文：“{text}”"), format!("The entry says: “{text}”")]));
+        }
     }
     match &evidence.list {
         Some(list) => add_list(sheet, list),
         None => sheet.limits.push(words::TRUTH),
     }
-    sheet.limits.extend(evidence.board.as_ref().map(|_| words::OTHER_BOARD).into_iter().chain([words::KEY]));
+    let has_checkpoint =
+        checked.kept.iter().any(|(kept, outcome)| matches!((&kept.claim, outcome), (Claim::Checkpoint(_), Outcome::Included)));
+    let rewritten = if has_checkpoint { words::LATER_BOARD } else { words::OTHER_BOARD };
+    sheet.limits.extend(evidence.board.as_ref().map(|_| rewritten).into_iter().chain([words::KEY]));
     for (kept, outcome) in &checked.kept {
         add_kept(sheet, checked, kept, *outcome);
     }
@@ -226,6 +238,7 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
         sheet.limits.push(words::NOT_RECOUNTED);
         sheet.rows_heading = lang.pick("签了名的合计（没有重算）", "The signed totals (not counted again)");
     }
+    sheet.limits.push(words::OTHER_FIGURES);
     let row = |label: &str, weight| Row { label: label.to_owned(), weight, conclusion: "" };
     // A petition without a roll knows only its signers, so its totals are not those of all owners.
     if list.opening.purpose == Purpose::Petition {

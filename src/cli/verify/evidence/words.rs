@@ -17,6 +17,13 @@ pub(super) const NOT_RECOUNTED: Text<[&str; 2]> = [
     ["合计是否算对", "公开版里没有各户的答复，不能重算。须请有权查看的人核验完整版。"],
     ["The totals", "The public form has no answers and cannot be counted again. Ask somebody who may read the full form."],
 ];
+pub(super) const OTHER_FIGURES: Text<[&str; 2]> = [
+    ["别处的数字", "公告正文和汇总表各行只核对了没有改过，没有与合计比对。以本报告的数字为准。"],
+    [
+        "Figures elsewhere",
+        "An entry's text and the table's rows are signed, but not compared with the totals. Go by this report's figures.",
+    ],
+];
 pub(super) const ROLL: Text<[&str; 2]> = [
     ["名册、程序是否无误", "须查不动产登记，以及公告、送达的原始材料。"],
     ["Roll and procedure", "See the land register, and the original notices and proofs of delivery."],
@@ -31,6 +38,10 @@ pub(super) const OTHER_BOARD: Text<[&str; 2]> = [
         "A rewritten board",
         "Whoever runs the service can sign another board. Only a printed notice or a kept checkpoint shows it.",
     ],
+];
+pub(super) const LATER_BOARD: Text<[&str; 2]> = [
+    ["以后的是否重写过", "留存的防改码只管到它的那一号。以后的公告，须用更晚印出的公告核对。"],
+    ["Later entries", "A kept checkpoint covers the board up to its own number. Later entries need a later notice."],
 ];
 pub(super) const KEY: Text<[&str; 2]> = [
     ["是否出自本小区", "谁都能做一份自己签名的文件。须把下面的小区印记与楼道海报上的比对。"],
