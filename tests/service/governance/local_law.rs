@@ -351,6 +351,8 @@ fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &
     let version = estate.chair.get(&format!("{poll}/road")).ok(200)["next"]["roll_version"].take();
     step("publish-roll", &json!({ "roll_version": version }));
     assert!(!is_asked(&estate) && duties(&estate.chair).iter().all(|open| open["duty"] != "answer_petition"));
+    let list = read_list(&estate.chair, &estate.community).to_string();
+    assert!(list.contains("以前要开始投票"), "the petition's day is named until the announcement: {list}");
     step("cancel", &json!({ "reason": "事项写错了" }));
     assert!(is_asked(&estate));
     let again = estate.chair.request("POST", &format!("{poll}/begin-again")).send().ok(201);

@@ -124,24 +124,37 @@ pub(super) fn list_poll_tasks(
     }
     let draft_duty = duties.iter().find(|open_duty| is_draft_for(poll, open_duty.duty));
     let petition_duty = duties.iter().find(|open_duty| is_answer_to(poll, open_duty)).filter(|_| poll.phase() == Phase::Draft);
+    // The duty ends when the roll is published, but the petition's day can be missed until the voting is announced.
+    let awaits_announcement = matches!(poll.phase(), Phase::RollPublished | Phase::Nominating | Phase::CandidatesPublished);
+    let petition_limit = facts.history.as_ref().and_then(|history| history.petition_limit).filter(|_| awaits_announcement);
     let finish = |task: Task| {
         let task = task.with_deadline(draft_duty.map(|open_duty| &open_duty.due)).with_poll(poll).offer_to(&roles);
-        match petition_duty {
-            Some(open_duty) => press_for_petition(task, &open_duty.due, facts.today),
-            None => task,
+        match (petition_duty, petition_limit) {
+            (Some(open_duty), _) => press_for_petition(task, &open_duty.due, facts.today),
+            (None, Some(limit)) => mention_petition(task, limit, facts.today),
+            (None, None) => task,
         }
     };
     Ok(tasks.into_iter().map(finish).collect())
 }
 
 /// A petition's day is that of the voting, weeks after the draft's tasks. So it becomes their date only once it has passed.
-fn press_for_petition(mut task: Task, due: &Ruled<Date>, today: Date) -> Task {
+fn press_for_petition(task: Task, due: &Ruled<Date>, today: Date) -> Task {
     if due.value < today {
         return task.with_deadline(Some(due));
     }
-    let words = ["按业主的联名，{}以前要开始投票，请尽快办", "For the owners' petition, voting has to begin by {}: do this soon"];
-    task.details.push(days::fill_day(words, due.value, today));
-    task.with_stakes(Stakes::High)
+    mention_petition(task, due.value, today).with_stakes(Stakes::High)
+}
+
+/// Adds the day by which the voting has to begin. A task without stakes of its own becomes pressing.
+fn mention_petition(mut task: Task, limit: Date, today: Date) -> Task {
+    let words = if limit < today {
+        ["按业主的联名，{}以前就该开始投票，请尽快办", "For the owners' petition, voting had to begin by {}: do this soon"]
+    } else {
+        ["按业主的联名，{}以前要开始投票，请尽快办", "For the owners' petition, voting has to begin by {}: do this soon"]
+    };
+    task.details.push(days::fill_day(words, limit, today));
+    if task.stakes == Stakes::Usual { task.with_stakes(Stakes::High) } else { task }
 }
 
 /// The only task of a poll whose days of voting have passed without its opening.
