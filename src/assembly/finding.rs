@@ -269,8 +269,8 @@ impl Finding {
                 ["请改回去，或者打开那份通知，写更正公告", "Change them back, or open that notice and write a correction"]
             }
             Self::PostingTight(_) => [
-                "晚了，投票就不能按时开始；建议把开始日期往后推",
-                "Otherwise voting cannot start on time. Consider a later start",
+                "晚了，投票就不能按时开始。来得及贴好的，可以照这个日期；来不及的，请把开始日期往后推",
+                "Otherwise voting cannot start on time. Keep the day if you can post it by then; if not, start later",
             ],
             Self::VotingShort(_) => {
                 return Some([
@@ -283,8 +283,8 @@ impl Finding {
                 "Slips, ballots and notices are told apart by the title. Change it under “Change the questions”",
             ],
             Self::PetitionLimit(_) => [
-                "公告的天数不能少。赶不上的，请尽早开始，并向业主和街道说明",
-                "The notice period cannot be shortened. If the day cannot be kept, begin early, and tell the owners and the subdistrict why",
+                "公告的天数不能少，但公告贴得快，开始日期就可以提前。仍然赶不上的，请向业主和街道说明",
+                "The notice period is fixed, but quick posting allows an earlier start. If that is still late, tell the owners and the subdistrict why",
             ],
             Self::CandidateTrustees(_) => [
                 "是同一个人的，请重新指定：候选人不应保管开票的钥匙。全部锁定以后不能再换",
