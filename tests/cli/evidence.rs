@@ -153,7 +153,7 @@ fn the_report_has_the_owners_line_and_what_it_does_not_prove() {
 
     let (_, page) = Folder::with_kept("public vote", 0).write_report("en", &["--receipt", "kept"]);
     assert_has(&page, &["is in the list, unchanged", "not counted again", "only the staff's word"]);
-    assert_has(&page, &["not compared with the totals"]);
+    assert_has(&page, &["not compared with the totals", "does not show whether it counts"]);
     let (_, page) = Folder::new(&decode_zip(find_case("survey"))).write_report("en", &[]);
     assert_has(&page, &["&lt;b&gt;怎么改", "No receipt or printed notice was compared"]);
     let (_, page) = Folder::new(&decode_zip(find_case("board and list that joined"))).write_report("en", &[]);

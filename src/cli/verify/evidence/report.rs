@@ -236,7 +236,7 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
         sheet.rows_heading = lang.pick("重算的结果", "The result, counted again");
     } else {
         sheet.limits.push(words::NOT_RECOUNTED);
-        sheet.rows_heading = lang.pick("签了名的合计（没有重算）", "The signed totals (not counted again)");
+        sheet.rows_heading = lang.pick("结束时系统签下的合计（没有重算）", "The signed totals (not counted again)");
     }
     sheet.limits.push(words::OTHER_FIGURES);
     let row = |label: &str, weight| Row { label: label.to_owned(), weight, conclusion: "" };
@@ -293,6 +293,8 @@ fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome)
         let parts: Vec<String> = describe_line(list, line, lang).into_iter().chain(status).collect();
         let text = format!("{}{}", parts.join(lang.pick("；", "; ")), lang.pick("。", "."));
         sheet.findings.push(Finding { status: Status::Passed, name: lang.pick("您的答复", "Your line"), text });
+    } else if matches!((&kept.claim, outcome), (Claim::Receipt(_), Outcome::Included)) {
+        add_finding(sheet, Status::Impossible, ["您的答复", "Your line"], words::MAYBE_REPLACED.map(str::to_owned));
     }
 }
 

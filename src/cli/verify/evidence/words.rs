@@ -48,6 +48,12 @@ pub(super) const KEY: Text<[&str; 2]> = [
     ["Whose file it is", "Anybody can sign a file. Compare the estate's fingerprint below with the poster in the stair."],
 ];
 
+/// For a receipt that was found in the public form.
+pub(super) const MAYBE_REPLACED: Text = [
+    "公开版看不出它是否计入：后来改过或撤回的，这一份就不算，请用最新的回执再查。",
+    "The public form does not show whether it counts. If you changed or withdrew it later, it does not: check the newest receipt.",
+];
+
 pub(super) fn describe_fault(fault: &EvidenceFault) -> Text<String> {
     let [line_zh, line_en] = fault
         .number
