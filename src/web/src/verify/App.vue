@@ -29,6 +29,8 @@ const { state, opened, held, reveal, revealed, holds, open, keep, begin, paste, 
 onMounted(begin);
 // Another receipt's link, opened in the same tab.
 addEventListener('hashchange', () => location.hash.includes('note=') && location.reload());
+// The same link again changes no hash, but the list may have ended since.
+addEventListener('popstate', () => receiptStatus.value !== undefined && location.hash.includes('note=') && location.reload());
 
 const title = computed(() => (evidence.value || notes.value.length > 0 ? E.title : W.title));
 
@@ -102,7 +104,14 @@ function aloud(): string {
         <p><button type="button" class="button" @click="again">{{ say(W.again) }}</button></p>
       </template>
       <template v-else-if="evidenceSheet || receiptStatus">
-        <EvidenceScreen v-if="evidenceSheet" :sheet="evidenceSheet" :evidence="evidence?.report.evidence" @files="open" @entered="paste" />
+        <EvidenceScreen
+          v-if="evidenceSheet"
+          :sheet="evidenceSheet"
+          :evidence="evidence?.report.evidence"
+          :fetched="evidence?.query ? evidence.file : undefined"
+          @files="open"
+          @entered="paste"
+        />
         <ReceiptScreen v-else-if="receiptStatus" :status="receiptStatus" @files="open" />
         <p class="narrow"><button type="button" class="button" @click="again">{{ say(W.again) }}</button></p>
       </template>

@@ -85,7 +85,7 @@ export function useSession(evidence?: EvidenceState) {
       return;
     }
     if (found.kind === 'evidence') {
-      if (evidence) [evidence.audited.value, state.step] = [{ ...found, query }, 'done'];
+      if (evidence) [evidence.audited.value, state.step] = [{ ...found, query, file }, 'done'];
       else [state.problem, state.step] = [W.noManifest, 'start'];
       return;
     }

@@ -440,7 +440,7 @@ describe('the report on a record', () => {
     expect(await page.locator('.verdict').getByRole('link', { name: '查参加名单' }).getAttribute('href')).toBe(`/p/${opening.uuid}#/participants`);
     const printed = await printReport(page, 'poll');
     expect(printed).toMatch(/52 项检查全部通过[^]*不证明每一票都是业主本人投的[^]*第 5 条，计入结果[^]*参与表决[^]*本报告不能证明的事/);
-    expect(printed.replace(/\s/g, '')).toContain(createHash('sha256').update(record).digest('hex').toUpperCase());
+    expect(printed.replace(/\s/g, '')).toContain(createHash('sha256').update(record).digest('hex'));
 
     await page.getByRole('button', { name: '核对另一个文件' }).click();
     await audit(page, 'record.zip', bytesOf('count-a_wrong_outcome_signed_with_the_true_key.zip'));

@@ -171,8 +171,8 @@ export function describeReaders({ purpose, convener }: NamedList): Said {
     opinion: said(`对外只公布总数。${T.smallGroupWarning.zh}`, `Only totals are published. ${T.smallGroupWarning.en}`),
     comments: said('意见和答复会公布，不带房号和姓名。', 'Comments and answers are published without flat or name.'),
     signed_vote: said(
-      '各户的选择会交给有关部门。对外只公布总数和各楼层的分摊，从中可能推算出某一户的选择。',
-      'Each home’s choice is handed to the authorities. Only totals and each floor’s share of the cost are published, which can give a home’s choice away.',
+      '各户的选择会交给有关部门。对外只公布总数和（如有）各楼层的分摊，从中可能推算出某一户的选择。',
+      'Each home’s choice is handed to the authorities. Only totals and any shares of the cost by floor are published, which can give a home’s choice away.',
     ),
   }[purpose];
   return said(

@@ -29,6 +29,7 @@ const checked = ask(async () => {
 });
 // The line that stands, or the newest comment.
 const chosenNumber = ref(receipts.filter(({ line }) => line !== undefined).pop()?.number);
+const hasOutdated = receipts.length > 1 && receipts.some(({ line }) => line === undefined);
 const chosen = computed(() => checked.value?.find(({ number }) => number === chosenNumber.value) ?? checked.value?.[0]);
 
 const lines = computed((): [string, ...string[]] => {
@@ -50,6 +51,7 @@ const showPicture = (): void => section.value?.scrollIntoView();
     <h2>{{ say(T.receipt) }}</h2>
     <AskedPart v-slot="{ value }" :asked="checked">
       <p v-if="value.some(({ isSound }) => !isSound)" class="panel bad" role="alert">{{ say(T.unsound) }}</p>
+      <p v-if="hasOutdated" class="small"><b>{{ say(T.renewed) }}</b></p>
       <p class="small">{{ say(T.why) }} {{ say(picture ? T.hold : T.notDrawn) }}</p>
       <img v-if="picture" class="kept" :src="picture" :alt="lines.join(' ')" />
       <a v-if="picture && !$slots['default']" class="button" :href="picture" :download="fileName">{{ say(T.save) }}</a>

@@ -8,6 +8,7 @@ import { said } from '../../audit/said.ts';
 import { toOpensslCommand } from '../../audit/stamp.ts';
 import { langOf, say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import { saveBytes } from '../../base/save.ts';
 import FilePick from '../parts/FilePick.vue';
 import MajorityBars from '../parts/MajorityBars.vue';
 import PasteForm from '../parts/PasteForm.vue';
@@ -20,12 +21,19 @@ import FingerprintCard from './FingerprintCard.vue';
 import VerdictBand from './VerdictBand.vue';
 import { E } from './words.ts';
 
-/** `evidence` is missing if a check failed. */
-const { evidence } = defineProps<{ sheet: Sheet; evidence: Evidence | undefined }>();
+/** `evidence` is missing if a check failed. `fetched` is the file, unless the reader opened it and so has it. */
+const { sheet, evidence } = defineProps<{ sheet: Sheet; evidence: Evidence | undefined; fetched: Blob | undefined }>();
 defineEmits<{ files: [files: File[]]; entered: [text: string] }>();
 
 const TEXT = said('签名的正文', 'The signed text');
 const text = computed(() => evidence?.list?.wording?.text ?? evidence?.board?.entry?.text);
+/** An entry has no receipts, and what was kept is not asked for twice. */
+const keep = computed(() => {
+  const first = evidence?.list
+    ? { title: E.keep, hint: E.keepHint, choose: E.keepChoose, paste: E.paste }
+    : { title: E.keepNotice, hint: E.keepNoticeHint, choose: E.noticeChoose, paste: E.noticePaste };
+  return sheet.kept.some(({ tone }) => tone === 'passed') ? { ...first, title: E.keepMore, hint: E.keepMoreHint } : first;
+});
 const commands = computed(() => evidence?.stamps.map((stamp) => toOpensslCommand(stamp, stamp.file)).join('\n'));
 </script>
 
@@ -37,6 +45,10 @@ const commands = computed(() => evidence?.stamps.map((stamp) => toOpensslCommand
       <p class="hint caveat">{{ say(sheet.caveat) }}</p>
     </VerdictBand>
     <PrintButton :sheet="sheet" main />
+    <template v-if="fetched">
+      <button type="button" class="button" @click="saveBytes(fetched, sheet.file)">{{ say(E.save) }}</button>
+      <p class="hint">{{ say(E.saveHint) }}</p>
+    </template>
     <FingerprintCard v-if="evidence" :fingerprint="formatFingerprint(evidence.key)" />
 
     <section v-if="sheet.result || sheet.notes.length > 0" class="card figures">
@@ -54,10 +66,10 @@ const commands = computed(() => evidence?.stamps.map((stamp) => toOpensslCommand
     </section>
 
     <section v-if="evidence" class="card kept">
-      <h2>{{ say(E.keep) }}</h2>
-      <p>{{ say(E.keepHint) }}</p>
-      <FilePick :label="E.keepChoose" @files="$emit('files', $event)" />
-      <PasteForm :label="E.paste" @entered="$emit('entered', $event)" />
+      <h2>{{ say(keep.title) }}</h2>
+      <p>{{ say(keep.hint) }}</p>
+      <FilePick :label="keep.choose" @files="$emit('files', $event)" />
+      <PasteForm :label="keep.paste" @entered="$emit('entered', $event)" />
     </section>
     <FoldPart v-if="text" :title="say(TEXT)" :icon="FileText"><p class="signed-text" lang="zh-CN">{{ text }}</p></FoldPart>
     <FoldPart :title="say(S.checked)" :icon="ListChecks"><RowList :rows="sheet.checked" /></FoldPart>

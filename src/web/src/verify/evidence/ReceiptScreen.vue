@@ -23,8 +23,8 @@ const T = {
   erasedHeadline: said('回执是真的，记录已经到期删除', 'The receipt is genuine; the lines were erased'),
   erased: said('保存期满以后，只能用当时下载的证据文件核对。', 'After the retention, only an evidence file that was saved can confirm it.'),
   running: said(
-    '还没有结束，所以“还在”只是系统现在的说法。请留好回执，结束以后再扫一次，与签名的结果核对。',
-    'The list still runs, so this is only what the service says now. Keep the receipt, and scan it again after the end to check it against the signed result.',
+    '打开这一页时还没有结束，所以“还在”只是系统现在的说法。请留好回执，结束以后再扫一次，与签名的结果核对。',
+    'The list still ran when this page was opened, so this is only what the service says now. Keep the receipt, and scan it again after the end to check it against the signed result.',
   ),
   noPublicFile: said(
     '这只是系统现在的说法。这件事没有公开的证据文件；从发起人或街道拿到文件，可以在这里一起核对。',

@@ -27,7 +27,7 @@ const toPassedRow = (label: Said, text: Said): Row => ({ label, text, tone: 'pas
 function listBoardChecks({ leaf, entry, attachments }: BoardEvidence): Row[] {
   const [when, files] = [moment(leaf.at), attachments.length];
   const text = joinSentences([
-    said(`第 ${leaf.number} 号公告 ${when.zh} 发布，在签名的公告栏里。`, `Entry ${leaf.number}, posted on ${when.en}, is in the signed board.`),
+    said(`第 ${leaf.number} 号公告 ${when.zh} 发布，系统签过名。`, `Entry ${leaf.number}, posted on ${when.en}, is in the signed board.`),
     entry ? said('内容相符。', 'Its text agrees.') : said('它已撤下，文件里没有内容。', 'It was taken down, so the file has no text.'),
     files > 0 && said(`${files} 份附件是公告写明的。`, `It names the ${files} attached files.`),
   ]);
@@ -99,7 +99,6 @@ function listListNotes({ opening, wording, end }: ListEvidence): (Said | false)[
       (opening.subject
         ? said('同意、反对、弃权按参与表决的业主算。', 'For, against and abstentions are shares of those who took part.')
         : said('比例按全体业主算。这不是表决，不产生决定。', 'Shares are of all owners. This is no vote, and decides nothing.')),
-    end.totals !== undefined && said('公告、汇总表上的数字，请与这里的比对。', 'Compare the figures in the notice and the table with these.'),
     !wording && said('正文已撤下，文件里没有。', 'The text was taken down, and is not in the file.'),
     lapsed > 0 && said(`另有 ${lapsed} 人结束时已不在名册上，没有计入。`, `Not counted, as no longer on the roll at the end: ${lapsed}.`),
     end.joined > 0 &&
@@ -131,14 +130,39 @@ const listBoardNotes = ({ leaves, leaf }: BoardEvidence): (Said | false)[] =>
     );
   });
 
-function listLimits({ list, form }: Evidence, kept: readonly Judged[]): Row[] {
-  const anew = {
-    label: said('是否整份重做过', 'Made anew'),
+function quoteEntry({ entry }: BoardEvidence): Said | false {
+  if (!entry) return false;
+  const text = shown(entry.text.trim().replace(/\s+/g, ' '));
+  return said(`公告正文：“${text}”`, `The entry says: “${text}”`);
+}
+
+/** What could still have been made anew, beside what was kept and found. */
+function describeUncompared({ list }: Evidence, kept: readonly Judged[]): Row {
+  const isFound = (wanted: Judged['kind']): boolean => kept.some(({ kind, outcome }) => kind === wanted && outcome === 'included');
+  if (!isFound('receipt') && !isFound('checkpoint'))
+    return {
+      label: said('是否整份重做过', 'Made anew'),
+      text: joinSentences([
+        said('须用业主留存的回执或公告上的防改码核对。', 'Only a kept receipt, or the checkpoint of a printed notice, shows that.'),
+        kept.length === 0 && said('本次没有核对。', 'None was checked here.'),
+      ]),
+    };
+  return {
+    label: said('其余的是否改过', 'The rest'),
     text: joinSentences([
-      said('须用业主留存的回执或公告上的防改码核对。', 'Only a kept receipt, or the checkpoint of a printed notice, shows that.'),
-      kept.length === 0 && said('本次没有核对。', 'None was checked here.'),
+      list && said('一张回执只管一条记录，别的记录须用各自的回执核对。', 'A receipt covers one line. Each other line needs its own.'),
+      isFound('checkpoint') &&
+        said(
+          '留存的防改码只管到它的那一号。以后的公告，须用更晚印出的公告核对。',
+          'A kept checkpoint covers the board up to its own number. Later entries need a later notice.',
+        ),
     ]),
   };
+}
+
+function listLimits(evidence: Evidence, kept: readonly Judged[]): Row[] {
+  const { list, form } = evidence;
+  const anew = describeUncompared(evidence, kept);
   const key = {
     label: said('是不是本小区签的', 'Whose key'),
     text: said('须把小区印记与楼道里张贴的比对。', 'Compare the fingerprint with the poster in the stair.'),
@@ -156,12 +180,20 @@ function listLimits({ list, form }: Evidence, kept: readonly Judged[]): Row[] {
       'The public file has no answers: it shows neither the sums nor which line counts. Who may read the table can fetch the full file.',
     ),
   };
+  const otherFigures = {
+    label: said('别处的数字', 'Figures elsewhere'),
+    text: said(
+      '公告正文和汇总表各行有签名，但没有与合计比对。以本报告的数字为准。',
+      'An entry’s text and the table’s rows are signed, but not compared with the totals. Go by this report’s figures.',
+    ),
+  };
   return [
     {
       label: said('是否本人的意思', 'Who answered'),
       text: said('当时就冒填的，仍然只有工作人员的说法。须向业主本人核实。', 'A line forged at the time is still only the staff’s word. Ask the owners.'),
     },
     ...(form === 'public' && list.end.totals ? [sums] : []),
+    ...(list.end.totals ? [otherFigures] : []),
     anew,
     key,
     { label: S.rollLimit, text: S.rollRemedy },
@@ -180,7 +212,7 @@ function listCodes({ key, board, list }: Evidence): Code[] {
 
 /** What the file is about, and how it ended. */
 export function summarizeEvidence({ board, list }: Evidence): Said {
-  if (!list) return said(`第 ${board?.leaf.number ?? 0} 号公告与签名的公告栏相符`, `Entry ${board?.leaf.number ?? 0} agrees with the signed board`);
+  if (!list) return said(`第 ${board?.leaf.number ?? 0} 号公告与系统签过名的一致`, `Entry ${board?.leaf.number ?? 0} agrees with the signed board`);
   const { totals } = list.end;
   const people = Number(totals?.answered.people);
   const ending = totals
@@ -219,7 +251,8 @@ function findQuery({ key, list }: Evidence): string | undefined {
 
 /** `query` is that of the page, if it fetched the file. */
 export function describeEvidence({ report, digest }: AuditedEvidence, kept: readonly Judged[], query: string): Sheet {
-  const fileCode = { label: S.fileCode, code: groupDigits(digest, 64), hint: said('每次下载不同', 'new with each download') };
+  const hint = said('每次下载不同，请保存核验过的这一份', 'new with each download: keep the file that was checked');
+  const fileCode = { label: S.fileCode, code: groupDigits(digest, 64), hint };
   const file = 'evidence.zip';
   if (report.fault) return { ...describeRefusal(report.fault), codes: [fileCode], file, query };
   const { evidence } = report;
@@ -228,7 +261,8 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
   const worst = kept.find(({ outcome }) => findTone(outcome) === tone && outcome !== 'included');
   const passed = list?.statuses ? said('全部检查通过，重算结果一致', 'Every check passed, and the recount agrees') : W.good;
   const ended = list && moment(list.end.endedAt);
-  const notes = [...(list ? listListNotes(list) : []), ...(board ? listBoardNotes(board) : [])];
+  // A list has figures of its own, and the entry's text is not compared with them.
+  const notes = [...(list ? listListNotes(list) : [board && quoteEntry(board)]), ...(board ? listBoardNotes(board) : [])];
   return {
     subject: shown([list?.end.estate ?? board?.entry?.signature, list?.wording?.title ?? board?.entry?.title].filter(Boolean).join(' · ')),
     period: ended && (list.end.totals ? said(`${ended.zh} 结束`, `Ended on ${ended.en}`) : said(`${ended.zh} 取消`, `Cancelled on ${ended.en}`)),
@@ -238,7 +272,7 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
     checked: listChecks(evidence),
     kept: kept.map((own) => describeKept(own, list?.wording)),
     result: list?.end.totals && {
-      title: list.statuses ? S.recounted : said('签名的结果（没有重算）', 'The signed result (not counted again)'),
+      title: list.statuses ? S.recounted : said('结束时系统签下的结果（没有重算）', 'The signed result (not counted again)'),
       all: list.end.totals.entitled,
       figures: listFigures(list),
     },

@@ -10,8 +10,8 @@ import { fetchReceiptStatus, type ReceiptStatus } from './service.ts';
 export type EvidenceState = ReturnType<typeof useEvidence>;
 
 export function useEvidence() {
-  /** `query` fetches the file again, if it was fetched. */
-  const audited = shallowRef<AuditedEvidence & { readonly query: string }>();
+  /** `query` fetches the file again, if it was fetched. That gives other bytes, so `file` is kept to be saved. */
+  const audited = shallowRef<AuditedEvidence & { readonly query: string; readonly file: Blob }>();
   /** Receipts of lists and checkpoints of a board. They may come before their file. */
   const notes = shallowRef<readonly KeptNote[]>([]);
   const receiptStatus = shallowRef<ReceiptStatus>();

@@ -22,6 +22,17 @@ export const E = {
     '只看文件，查不出它是不是整份重做过。打开您保存的回执图片，或公告上二维码的照片，就能查出来。',
     'The file alone cannot show that it was not made anew as a whole. The picture of your receipt, or a photo of a notice’s QR code, can.',
   ),
+  keepNotice: said('核对墙上的公告', 'Check the printed notice'),
+  keepNoticeHint: said(
+    '只看文件，查不出它是不是整份重做过。给墙上公告的二维码拍张照片，在这里打开，就能查出来。',
+    'The file alone cannot show that it was not made anew as a whole. A photo of the printed notice’s QR code can.',
+  ),
+  keepMore: said('再核对一张（可以不做）', 'Check another (optional)'),
+  keepMoreHint: said('您给的已经核对过，结果在最上面。还有别的，可以在这里打开。', 'What you gave was checked: see the top. If you kept more, open it here.'),
+  noticeChoose: said('打开二维码的照片', 'Open a photo of the QR code'),
+  noticePaste: said('或者粘贴扫出来的链接', 'Or paste its link'),
+  save: said('保存这份证据文件', 'Save this evidence file'),
+  saveHint: said('交核验报告时，要连这份文件一起交。', 'Hand it in with the report.'),
   keepChoose: said('打开回执图片或文件', 'Open a picture or a file'),
   paste: said('或者粘贴回执的链接、文字', 'Or paste its link or text'),
   fingerprint: said('小区印记', 'Estate’s fingerprint'),
@@ -126,6 +137,12 @@ const STATUSES: Readonly<Record<LineStatus, Said>> = {
   lapsed: said('没有计入：结束时已不是名册上的业主。', 'It does not count: at the end the signer was no longer on the roll.'),
 };
 
+/** Only the full form shows which line of a home counts. */
+const MAYBE_REPLACED = said(
+  '这里看不出它是否计入：后来改过或撤回的，这一条就不算，请用最新的回执再查。',
+  'This does not show whether it counts. If you changed or withdrew it later, it does not: check the newest receipt.',
+);
+
 export const findTone = (outcome: KeptOutcome): Tone =>
   outcome === 'included' ? 'passed' : ['lost', 'newer', 'unrelated'].includes(outcome) ? 'open' : 'failed';
 
@@ -141,12 +158,13 @@ export function describeKept({ kind, number, time, outcome, line, status }: Judg
   const isReceipt = kind === 'receipt';
   return {
     tone: findTone(outcome),
-    label: isReceipt ? said(`回执：第 ${number} 条`, `Receipt: line ${number}`) : said(`防改码：到第 ${number} 号`, `Checkpoint: up to entry ${number}`),
+    label: isReceipt ? said(`回执：第 ${number} 条`, `Receipt: line ${number}`) : said(`防改码：第 ${number} 号及以前的公告`, `Checkpoint: up to entry ${number}`),
     text: joinSentences([
-      isReceipt ? said(`${when.zh} 记下。`, `Recorded on ${when.en}.`) : said(`${when.zh} 的公告栏。`, `The board of ${when.en}.`),
+      isReceipt ? said(`${when.zh} 记下。`, `Recorded on ${when.en}.`) : said(`${when.zh} 签的。`, `Signed on ${when.en}.`),
       OUTCOMES[outcome][1],
       line && describeLine(line, wording),
       status && STATUSES[status],
+      isReceipt && outcome === 'included' && !line && MAYBE_REPLACED,
     ]),
   };
 }

@@ -29,8 +29,8 @@ const T = {
   area: said('面积（㎡）', 'Area (m²)'),
   again: said('任何人都能重做', 'Anybody can do this again'),
   open: isSingleFile
-    ? said('用业票的检查页打开这个文件，或运行', 'Open the file with Yepiao’s checking page, or run')
-    : said(`扫码，或在 ${location.host}/verify 打开这个文件，或运行`, `Scan the code, open the file at ${location.host}/verify, or run`),
+    ? said('用业票的检查页打开这个文件；技术人员也可运行', 'Open the file with Yepiao’s checking page, or run')
+    : said(`扫码，或在 ${location.host}/verify 打开这个文件；技术人员也可运行`, `Scan the code, open the file at ${location.host}/verify, or run`),
   same: said('文件校验码（SHA-256）相同，即为同一份文件。', 'A file with the same digest (SHA-256) is the same file.'),
   signature: said('核验人签名', 'Signature'),
   date: said('日期', 'Date'),

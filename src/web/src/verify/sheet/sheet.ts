@@ -77,9 +77,5 @@ export const joinSentences = (parts: readonly (Said | undefined | false)[]): Sai
   return said(given.map(({ zh }) => zh).join(''), given.map(({ en }) => en).join(' '));
 };
 
-/** In groups of eight. Notices print the first 32 digits. */
-export const groupDigits = (digest: string, digits = 32): string =>
-  digest
-    .slice(0, digits)
-    .toUpperCase()
-    .replace(/.{8}(?=.)/g, '$& ');
+/** In groups of eight and in small letters, as notices print the first 32 digits. */
+export const groupDigits = (digest: string, digits = 32): string => digest.slice(0, digits).replace(/.{8}(?=.)/g, '$& ');
