@@ -21,7 +21,7 @@ import MinutesCard from './MinutesCard.vue';
 import QuorumNote from './QuorumNote.vue';
 import ScanButton from './ScanButton.vue';
 import StepDialog, { type Step } from './StepDialog.vue';
-import { DEADLINES, describeAttendance, remindOfResidents, STATES, summarizeMeeting, T } from './words.ts';
+import { DEADLINES, describeAttendance, remindOfResidents, STATES, summarizeMeeting, T, warnOfLateMeeting, warnOfOverdueMeeting } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
 const place = usePlace();
@@ -48,6 +48,13 @@ const deadlineText = computed(() => {
   const due = findDueDate(nextStep.value === 'agenda' ? 'post_agenda' : 'post_resolutions');
   return due && say(byDay(due));
 });
+const demandWarning = computed(() => {
+  const meeting = meetingQuery.value;
+  const due = findDueDate('demanded_meeting');
+  if (!meeting || !due || nextStep.value !== 'agenda') return undefined;
+  if (due < meeting.today) return warnOfOverdueMeeting(dayNamed(due));
+  return meeting.day > due ? warnOfLateMeeting(dayNamed(due)) : undefined;
+});
 /** Says in time what follows the agenda. Once that is posted, it is a task with its own button. */
 const residentsReminder = computed(() => {
   const due = findDueDate('tell_residents');
@@ -66,6 +73,9 @@ const showsQuorum = computed(() => {
     <h1
       ><span lang="zh-CN">{{ meeting.title }}</span> <span class="tag" :class="{ good: meeting.state === 'posted' }">{{ say(STATES[meeting.state]) }}</span></h1
     >
+    <p v-if="demandWarning" class="panel warn">
+      {{ say(demandWarning) }} <RouterLink class="small-button" :to="planLink">{{ say(T.changePlan) }}</RouterLink>
+    </p>
     <div v-if="nextStep" class="grid">
       <NextFrame
         v-if="nextStep === 'agenda' || nextStep === 'notice'"

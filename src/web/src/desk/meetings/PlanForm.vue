@@ -18,7 +18,7 @@ import { loadWork } from '../work.ts';
 import { addDays, findToday, splitAgenda, type Meeting } from './meeting.ts';
 import { toUpdateParams } from './requests.ts';
 import './meetings.css';
-import { demandHint, describeFirstMeeting, noticeHint, T, warnOfLateMeeting, warnOfOverdueMeeting, warnOfShortNotice } from './words.ts';
+import { demandHint, describeFirstMeeting, noticeHint, T } from './words.ts';
 
 const { community, attendance, isPostponed, draft, prefill } = defineProps<{
   community: string;
@@ -48,19 +48,8 @@ const isDemanded = ref(fields.demandedOn !== '');
 const sourceIssue = draft ? undefined : takeFollowUp('meeting');
 if (sourceIssue && !fields.agenda.includes(sourceIssue.title)) fields.agenda = `${sourceIssue.title}\n${fields.agenda}`;
 
-const dayWarning = computed(() => {
-  if (!/^\d{4}-/.test(fields.day)) return undefined;
-  if (fields.day < today) return T.pastDay;
-  if (isDemanded.value && /^\d{4}-/.test(fields.demandedOn)) {
-    // A meeting demanded by members often cannot meet both its deadline and the notice period. The deadline takes priority.
-    const due = addDays(fields.demandedOn, demandDays);
-    if (due < today) return warnOfOverdueMeeting(dayNamed(due));
-    return fields.day > due ? warnOfLateMeeting(dayNamed(due)) : undefined;
-  }
-  // So does that of the meeting that chooses the director.
-  if (firstMeetingDue) return undefined;
-  return fields.day < addDays(today, noticeDays) ? warnOfShortNotice(dayNamed(addDays(fields.day, -noticeDays))) : undefined;
-});
+/** Deadlines come from the service, so the saved draft warns of them, before anything is posted. */
+const isPast = computed(() => /^\d{4}-/.test(fields.day) && fields.day < today);
 
 const { sending, problem, wrong, key, send } = useForm();
 const agendaError = computed(() => Object.entries(wrong).find(([name]) => name.startsWith('agenda'))?.[1]);
@@ -97,7 +86,7 @@ const save = (): Promise<void> =>
       <input :id="`${id}-demand`" v-model="fields.demandedOn" type="date" required :aria-describedby="`${id}-demand-hint`" />
       <p v-if="wrong['demanded_on']" class="complaint">✗ {{ wrong['demanded_on'] }}</p>
     </div>
-    <p v-if="dayWarning" class="panel warn">{{ say(dayWarning) }}</p>
+    <p v-if="isPast" class="panel warn">{{ say(T.pastDay) }}</p>
     <TextField v-model="fields.place" :label="say(T.place)" :most="100" :wrong="wrong['place']" />
     <TextField v-model="fields.agenda" :label="say(T.agenda)" :hint="say(T.agendaHint)" :lines="4" :most="4200" :wrong="agendaError" />
     <FoldPart :title="say(T.powers)"><p>{{ say(T.powersNote) }}</p></FoldPart>
