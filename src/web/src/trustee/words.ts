@@ -84,7 +84,7 @@ export const T = {
 
   why: said(
     '业主用手机投的票，都锁在电子票箱里。投票结束后，受托人用钥匙算出各项得了多少票，这叫“开票”。开出来的只有总数，不单独打开选票。',
-    'The ballots from the owners’ phones are locked in an electronic box. After the voting the trustees use their keys to learn how many votes each choice got: they “open the sums”. No household’s ballot is opened.',
+    'The ballots from the owners’ phones are locked in an electronic box. After the voting the trustees use their keys to learn how many votes each choice got: they “open the sums”. Only totals come out; ballots are not opened one by one.',
   ),
   what: said(
     '钥匙是一个小文件，就在您这台电脑上做。请准备好纸和笔。请留出半小时；有别的受托人的，中间要互相打电话核对数字。投票结束后再来一次。',

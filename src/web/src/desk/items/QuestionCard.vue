@@ -15,7 +15,7 @@ import { MODELS } from './models.ts';
 import { amountHint, O } from './offer-words.ts';
 import OffersForm from './OffersForm.vue';
 import type { Question } from './questions.ts';
-import { COMMITTEE, majorityOf, RECALL, RECALL_ANNEXES, RECALL_GROUNDS, RECALL_NAME, SUBJECTS } from './subjects.ts';
+import { COMMITTEE, guessSubject, majorityOf, RECALL, RECALL_ANNEXES, RECALL_GROUNDS, RECALL_NAME, SUBJECTS } from './subjects.ts';
 import { T } from './words.ts';
 
 const { number, wrong, seats, alternates } = defineProps<{
@@ -35,6 +35,13 @@ const subject = computed(() => SUBJECTS[question.value.subject]);
 const asksForSubject = question.value.subject === 'other_major';
 const MATTERS = Object.entries(SUBJECTS).filter(([key, { document }]) => key !== COMMITTEE && !document);
 const WHICH_SUBJECT = said('这是哪一类事？', 'What kind of matter is it?');
+const suggestion = computed(() => {
+  const key = question.value.subject === 'other_major' ? guessSubject(question.value.title) : undefined;
+  const name = key === undefined ? undefined : SUBJECTS[key]?.name;
+  if (!asksForSubject || key === undefined || !name) return undefined;
+  return { key, words: said(`这一项看起来属于：${name.zh}。`, `This looks like: ${name.en}.`) };
+});
+const TAKE_SUBJECT = said('选这一类', 'Choose this kind');
 const elects = computed(() => question.value.subject === COMMITTEE);
 const recalls = computed(() => question.value.subject === RECALL);
 const isChoice = computed(() => question.value.kind === 'choice');
@@ -82,6 +89,9 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
     <h3 v-if="recalls" lang="zh-CN">{{ question.title }}</h3>
     <p v-if="recalls && wrong('subject')" class="complaint">{{ wrong('subject') }}</p>
     <TextField v-if="!recalls" v-model="question.title" :label="say(T.question)" :hint="example ? say(example) : ''" :wrong="wrong('title')" />
+    <p v-if="suggestion" class="panel warn">
+      {{ say(suggestion.words) }} <button type="button" class="small-button" @click="question.subject = suggestion.key">{{ say(TAKE_SUBJECT) }}</button>
+    </p>
     <div v-if="elects" class="numbers">
       <div class="field">
         <label :for="`${id}-scope`">{{ say(T.scope) }}</label>

@@ -77,6 +77,18 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
   },
 };
 
+/** Words that give a question's subject away. Raising the fund comes first, since such a question names the fund too. */
+const KEYWORDS = [
+  { subject: 'raising_of_fund', words: said('续筹 筹集维修资金 补交维修资金 续交维修资金', 'raise the fund') },
+  { subject: 'use_of_fund', words: said('维修资金', 'maintenance fund') },
+  { subject: 'property_company', words: said('选聘物业 续聘物业 解聘物业 更换物业', 'hire or dismiss the company') },
+  { subject: 'rebuilding', words: said('改建 重建', 'rebuild') },
+];
+
+/** The subject that the words of a question suggest. Ballots are in Chinese. */
+export const guessSubject = (title: string): string | undefined =>
+  KEYWORDS.find(({ words }) => words.zh.split(' ').some((word) => title.includes(word)))?.subject;
+
 const ORDINARY = said('参加表决的业主中，人数、面积都超过一半同意，才通过。', 'Passed if more than half of those who take part agree, by people and by area.');
 const SPECIAL = said(
   '参加表决的业主中，人数、面积都有四分之三以上同意，才通过。',

@@ -53,8 +53,8 @@ export const T = {
 
   postAgenda: said('公告议程', 'Post the agenda'),
   postAgendaHint: said(
-    '公告以后，所有人都能在小区主页上看到。日期、地点和议程不能再改，只能取消会议。',
-    'Everybody can then read it on the estate’s page. Day, place and agenda can no longer change; the meeting can only be called off.',
+    '公告以后，所有人都能在小区主页上看到。以后要换日期、地点或议程，得点“改期”：先公告取消，再重新公告。',
+    'Everybody can then read it on the estate’s page. To change day, place or agenda later, choose “Move it”: it is called off in public and posted anew.',
   ),
   readFirst: said('先看一遍业主会看到的公告，再确认。', 'You see the notice first, and then confirm.'),
   confirmPost: said('确认公告', 'Post it'),

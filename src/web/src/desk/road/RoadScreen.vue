@@ -63,6 +63,9 @@ const milestones = computed(() => {
   return asked.value ? listDates(asked.value.poll, asked.value.road, own, place.community.value?.group_until).milestones : [];
 });
 
+/** The proposed days may be too late for the petition that the poll answers. */
+const petitionWarning = computed(() => asked.value?.road.warnings.find(({ code }) => code === 'petition_limit'));
+
 const EARLIER = ['draft', 'roll_published', 'nominating'] as const;
 const earlier = computed(() => {
   const stops: string[] = asked.value?.road.stops.map((stop) => stop.state) ?? [];
@@ -155,6 +158,7 @@ async function done(): Promise<void> {
       </div>
       <div>
         <ClockPart :until="state === 'nominating' ? soon : (progress.road.next?.earliest ?? soon)" @jumped="refresh" />
+        <p v-if="petitionWarning" class="panel warn">{{ say(withShortDays(petitionWarning.words)) }}</p>
         <DatesCard :milestones="milestones" />
         <FoldPart v-if="leads && (earlier.length > 0 || cancellable)" :icon="Undo2" :title="say(T.otherSteps)" :open="hasLapsed || undefined">
           <button v-if="earlier.length > 0" type="button" class="button" @click="open = 'back'">{{ say(T.back) }}</button>
