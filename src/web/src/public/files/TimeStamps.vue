@@ -3,8 +3,8 @@
 import { Download } from 'lucide';
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
-import { json } from '../../base/api.ts';
-import { ask, type Schema } from '../../base/asked.ts';
+import { fetchJson } from '../../base/api.ts';
+import { ask } from '../../base/asked.ts';
 import { moment } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -19,7 +19,7 @@ const T = {
   ),
 };
 
-const asked = ask(() => json<Schema<'PollTimeStamps'>>(path('time-stamps')));
+const asked = ask(() => fetchJson(path('time-stamps')));
 const stamps = computed(() =>
   (['opening', 'certificate'] as const).flatMap((name) => {
     const stamp = asked.value?.[name];
