@@ -7,6 +7,7 @@ use crate::governance::issues::{Raised, assign, leak};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
+use crate::upkeep::tasks::{find_task, read_list};
 use crate::voting::opening::DAY;
 
 const NAMES: [&str; 7] = ["赵一", "钱二", "孙三", "李四", "周五", "吴六", "郑七"];
@@ -140,6 +141,7 @@ fn a_meeting_goes_from_its_agenda_to_its_notice(server: &Server) {
     let proxy = record(chair, &meeting, 4, &[5]).problem(422, "field_invalid");
     assert_eq!(proxy["errors"][0]["code"], "not_present");
     assert_eq!(verdicts(&record(chair, &meeting, 3, &[3])), ["too_few_present"]);
+    assert_eq!(find_task(&read_list(chair, &estate.path), "post_resolutions")["title"]["zh"], "公告会议结果");
     // To name somebody twice counts once.
     let id = &called["members"][0]["id"];
     let present: Vec<&Value> = called["members"].as_array().unwrap().iter().map(|member| &member["id"]).collect();

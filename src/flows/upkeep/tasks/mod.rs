@@ -40,6 +40,7 @@ use crate::flows::upkeep::tasks::kind::TaskKind;
 use crate::flows::voting::polls::propose_voting_year;
 use crate::flows::{CommunityAccess, Context, Result, Right};
 use crate::store::governance::duty_tick::DutyHolder;
+use crate::store::governance::meeting::{self, MeetingState};
 use crate::store::upkeep::task as rows;
 use crate::store::{Millis, TextEnum as _};
 
@@ -105,7 +106,7 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
         }
         let poll = backlogs.polls.iter().map(|counted| counted.poll.row.id.as_str()).find(|id| *id == open_duty.subject);
         let Some(task) = term::adapt_duty(open_duty, poll, term.as_ref(), has_successor) else { continue };
-        tasks.push(task.offer_to(access.roles()));
+        tasks.push(adapt_to_minutes(ctx, access, open_duty, task)?.offer_to(access.roles()));
     }
     if let Some(stored_term) = &term {
         tasks.extend(term::list_undated_tasks(ctx, access, stored_term, &backlogs, &open_duties)?);
@@ -129,6 +130,21 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
         None
     };
     Ok(EstateTasks { today, tasks, polls: running_polls, lists, done, term, voting_years })
+}
+
+/// Once a meeting's minutes are entered, only the posting is left of its duty.
+fn adapt_to_minutes(ctx: &mut Context<'_>, access: &CommunityAccess, open_duty: &OpenDuty, task: Task) -> Result<Task> {
+    let has_minutes = open_duty.duty == Duty::PostResolutions
+        && meeting::find(ctx.conn, access.community(), &open_duty.subject)?.is_some_and(|row| row.state == MeetingState::Held);
+    if !has_minutes {
+        return Ok(task);
+    }
+    Ok(Task {
+        title: ["公告会议结果", "Post the meeting's outcome"].map(str::to_owned),
+        hint: ["会议记录已经填好", "The minutes are entered"].map(str::to_owned),
+        button: ["去公告", "Post"],
+        ..task
+    })
 }
 
 /// What is left for a supervisor once the estate has begun a poll on a petition.
