@@ -23,3 +23,6 @@ export function forget(key: string): void {
     // Then nothing was remembered either.
   }
 }
+
+/** Under this key an owner's page hands his hashed line to `/verify`. An address must not carry it. */
+export const OWN_LINE_KEY = 'yepiao.line';

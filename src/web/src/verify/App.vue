@@ -24,7 +24,7 @@ import { fileLabel, W } from './words.ts';
 import { isSingleFile } from './work/start.ts';
 
 const evidenceState = useEvidence();
-const { audited: evidence, sheet: evidenceSheet, notes, receiptStatus } = evidenceState;
+const { audited: evidence, sheet: evidenceSheet, notes, receiptStatus, ownPage } = evidenceState;
 const { state, opened, held, reveal, revealed, holds, open, keep, begin, paste, stop, again } = useSession(evidenceState);
 onMounted(begin);
 // Another receipt's link, opened in the same tab.
@@ -109,6 +109,7 @@ function aloud(): string {
           :sheet="evidenceSheet"
           :evidence="evidence?.report.evidence"
           :fetched="evidence?.query ? evidence.file : undefined"
+          :own-page="ownPage"
           @files="open"
           @entered="paste"
         />

@@ -5,6 +5,7 @@ import type { Said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { moment } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
+import { OWN_LINE_KEY, remember } from '../../base/memory.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { pictureOf } from '../../base/picture.ts';
 import type { Receipt, ReceiptLine } from './receipt.ts';
@@ -41,6 +42,11 @@ const lines = computed((): [string, ...string[]] => {
 const picture = computed(() => chosen.value && pictureOf(lines.value, chosen.value.link, say(T.scan)));
 const fileName = computed(() => `yepiao-${list.slice(-8)}-${chosen.value?.number ?? 0}.png`);
 
+function handOverLine(): void {
+  const line = receipts.find(({ number }) => number === chosen.value?.number)?.line;
+  if (line !== undefined) remember(OWN_LINE_KEY, line);
+}
+
 const section = useTemplateRef<HTMLElement>('section');
 /** WeChat's browser saves no files, so the owner has to see the picture and how to hold it. */
 const showPicture = (): void => section.value?.scrollIntoView();
@@ -55,7 +61,7 @@ const showPicture = (): void => section.value?.scrollIntoView();
       <p class="small">{{ say(T.why) }} {{ say(picture ? T.hold : T.notDrawn) }}</p>
       <img v-if="picture" class="kept" :src="picture" :alt="lines.join(' ')" />
       <a v-if="picture && !$slots['default']" class="button" :href="picture" :download="fileName">{{ say(T.save) }}</a>
-      <p><a class="quiet" :href="chosen?.link">{{ say(T.check) }}</a></p>
+      <p><a class="quiet" :href="chosen?.link" @click="handOverLine">{{ say(T.check) }}</a></p>
       <template v-if="value.length > 1">
         <p class="small soft">{{ say(T.choose) }}</p>
         <div class="numbers">

@@ -22,7 +22,7 @@ import VerdictBand from './VerdictBand.vue';
 import { E } from './words.ts';
 
 /** `evidence` is missing if a check failed. `fetched` is the file, unless the reader opened it and so has it. */
-const { sheet, evidence } = defineProps<{ sheet: Sheet; evidence: Evidence | undefined; fetched: Blob | undefined }>();
+const { sheet, evidence } = defineProps<{ sheet: Sheet; evidence: Evidence | undefined; fetched: Blob | undefined; ownPage: string | undefined }>();
 defineEmits<{ files: [files: File[]]; entered: [text: string] }>();
 
 const TEXT = said('签名的正文', 'The signed text');
@@ -45,6 +45,10 @@ const commands = computed(() => evidence?.stamps.map((stamp) => toOpensslCommand
       <p class="hint caveat">{{ say(sheet.caveat) }}</p>
     </VerdictBand>
     <PrintButton :sheet="sheet" main />
+    <template v-if="ownPage">
+      <a class="button" :href="ownPage">{{ say(E.ownPage) }}</a>
+      <p class="hint">{{ say(E.ownPageHint) }}</p>
+    </template>
     <template v-if="fetched">
       <button type="button" class="button" @click="saveBytes(fetched, sheet.file)">{{ say(E.save) }}</button>
       <p class="hint">{{ say(E.saveHint) }}</p>

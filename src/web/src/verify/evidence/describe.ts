@@ -37,8 +37,8 @@ function listBoardChecks({ leaf, entry, attachments }: BoardEvidence): Row[] {
 function listListChecks({ hashes, lines, statuses, end: { totals } }: ListEvidence): Row[] {
   const all = hashes.length;
   const seen = lines
-    ? said(`${all} 条记录逐条验过，与结束时的签名相符。`, `${all} lines were checked one by one against the signed end.`)
-    : said(`${all} 条记录的校验码与结束时的签名相符。`, `The hashes of ${all} lines agree with the signed end.`);
+    ? said(`${all} 条记录（含改过、撤回的）逐条验过，与结束时的签名相符。`, `${all} lines, with replaced ones, were checked one by one against the signed end.`)
+    : said(`${all} 条记录（含改过、撤回的）的校验码与结束时的签名相符。`, `The hashes of ${all} lines, with replaced ones, agree with the signed end.`);
   const counted = joinSentences([
     statuses
       ? said('人数、面积逐条重算，与签名的合计相同。', 'People and area were counted again, and agree.')
@@ -176,8 +176,8 @@ function listLimits(evidence: Evidence, kept: readonly Judged[]): Row[] {
   const sums = {
     label: said('合计是否加对', 'The sums'),
     text: said(
-      '公开的文件没有各户的回答，不能重算，也看不出某一条是否被替换。须用完整的文件，能看汇总表的人可以下载。',
-      'The public file has no answers: it shows neither the sums nor which line counts. Who may read the table can fetch the full file.',
+      '公开的文件没有各户的回答，不能重算，也看不出某一条是否被替换。须用完整的文件，可请业委会或街道、社区的监督人核验。',
+      'The public file has no answers: it shows neither the sums nor which line counts. Ask the committee or the supervisor to check the full file.',
     ),
   };
   const otherFigures = {
@@ -244,9 +244,15 @@ function describeRefusal(fault: EvidenceFault): Omit<Sheet, 'codes' | 'file' | '
   };
 }
 
+const findEstate = (key: string): string => /([^/+]*)\+/.exec(key)?.[1] ?? '';
+
+export function findOwnPage({ key, list }: Evidence): string | undefined {
+  return list && `/e/${encodeURIComponent(findEstate(key))}#/lists/${encodeURIComponent(list.end.list)}/own`;
+}
+
 function findQuery({ key, list }: Evidence): string | undefined {
   if (!list || list.opening.purpose === 'petition') return undefined;
-  return `?${new URLSearchParams({ estate: /([^/+]*)\+/.exec(key)?.[1] ?? '', list: list.end.list }).toString()}`;
+  return `?${new URLSearchParams({ estate: findEstate(key), list: list.end.list }).toString()}`;
 }
 
 /** `query` is that of the page, if it fetched the file. */
@@ -270,7 +276,7 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
     headline: worst ? OUTCOMES[worst.outcome][0] : passed,
     caveat: list ? E.notOwnersWord : said('这不证明公告写的属实。', 'This does not prove that what it says is true.'),
     checked: listChecks(evidence),
-    kept: kept.map((own) => describeKept(own, list?.wording)),
+    kept: kept.map((own) => describeKept(own, list?.wording, evidence.form === 'public')),
     result: list?.end.totals && {
       title: list.statuses ? S.recounted : said('结束时系统签下的结果（没有重算）', 'The signed result (not counted again)'),
       all: list.end.totals.entitled,

@@ -3,7 +3,8 @@ import { computed, shallowRef } from 'vue';
 import { judgeKeptNote, readKeptNote, type KeptNote } from '../../audit/evidence/kept.ts';
 import type { EvidenceAddress } from '../address.ts';
 import type { AuditedEvidence } from '../work/messages.ts';
-import { describeEvidence } from './describe.ts';
+import { describeEvidence, findOwnPage } from './describe.ts';
+import { addOwnLine, takeOwnLine } from './own-line.ts';
 import { readPictureCode } from './picture.ts';
 import { fetchReceiptStatus, type ReceiptStatus } from './service.ts';
 
@@ -15,14 +16,21 @@ export function useEvidence() {
   /** Receipts of lists and checkpoints of a board. They may come before their file. */
   const notes = shallowRef<readonly KeptNote[]>([]);
   const receiptStatus = shallowRef<ReceiptStatus>();
+  const ownLine = takeOwnLine();
+  const judged = computed(() => {
+    const passed = audited.value?.report.evidence;
+    return passed ? notes.value.map((kept) => addOwnLine(judgeKeptNote(kept, passed), kept, ownLine)) : [];
+  });
 
   return {
     audited,
     notes,
     receiptStatus,
-    sheet: computed(() => {
-      const passed = audited.value?.report.evidence;
-      return audited.value && describeEvidence(audited.value, passed ? notes.value.map((kept) => judgeKeptNote(kept, passed)) : [], audited.value.query);
+    sheet: computed(() => audited.value && describeEvidence(audited.value, judged.value, audited.value.query)),
+    /** Where an owner gets his line, if the file came from this service and the report has none. */
+    ownPage: computed(() => {
+      const passed = audited.value?.query ? audited.value.report.evidence : undefined;
+      return passed && !judged.value.some(({ line }) => line !== undefined) ? findOwnPage(passed) : undefined;
     }),
     /** Reads a text, or the QR code of a picture. */
     readNote: async (given: string | Blob): Promise<KeptNote | undefined> =>

@@ -31,6 +31,8 @@ export const E = {
   keepMoreHint: said('您给的已经核对过，结果在最上面。还有别的，可以在这里打开。', 'What you gave was checked: see the top. If you kept more, open it here.'),
   noticeChoose: said('打开二维码的照片', 'Open a photo of the QR code'),
   noticePaste: said('或者粘贴扫出来的链接', 'Or paste its link'),
+  ownPage: said('让报告写上我家的房号和选择', 'Put my flat and answer into the report'),
+  ownPageHint: said('验证身份以后，点“核对这张回执”，就回到这里。', 'Show who you are, then press “Check this receipt” to come back here.'),
   save: said('保存这份证据文件', 'Save this evidence file'),
   saveHint: said('交核验报告时，要连这份文件一起交。', 'Hand it in with the report.'),
   keepChoose: said('打开回执图片或文件', 'Open a picture or a file'),
@@ -143,6 +145,11 @@ const MAYBE_REPLACED = said(
   'This does not show whether it counts. If you changed or withdrew it later, it does not: check the newest receipt.',
 );
 
+const SAID_TO_STAND = said(
+  '系统说它没有被别的记录取代；这一点，公开的文件不能证实。',
+  'The service says that no other line replaced it. The public file cannot confirm that.',
+);
+
 export const findTone = (outcome: KeptOutcome): Tone =>
   outcome === 'included' ? 'passed' : ['lost', 'newer', 'unrelated'].includes(outcome) ? 'open' : 'failed';
 
@@ -153,17 +160,23 @@ function describeLine({ units, names, answers, comment }: Line, wording: Wording
   return said(`内容：${shown(flats.map(({ zh }) => zh).join('、'))} ${what}。`, `It says: ${shown(flats.map(({ en }) => en).join('; '))}, ${what}.`);
 }
 
-export function describeKept({ kind, number, time, outcome, line, status }: Judged, wording?: Wording): Row {
+export function describeKept({ kind, number, time, outcome, line, status }: Judged, wording?: Wording, isPublic = false): Row {
   const when = moment(time);
   const isReceipt = kind === 'receipt';
+  const receipt =
+    status === 'replaced' || status === 'lapsed'
+      ? said(`回执：第 ${number} 条（没有计入）`, `Receipt: line ${number} (not counted)`)
+      : said(`回执：第 ${number} 条`, `Receipt: line ${number}`);
   return {
     tone: findTone(outcome),
-    label: isReceipt ? said(`回执：第 ${number} 条`, `Receipt: line ${number}`) : said(`防改码：第 ${number} 号及以前的公告`, `Checkpoint: up to entry ${number}`),
+    label: isReceipt ? receipt : said(`防改码：第 ${number} 号及以前的公告`, `Checkpoint: up to entry ${number}`),
     text: joinSentences([
       isReceipt ? said(`${when.zh} 记下。`, `Recorded on ${when.en}.`) : said(`${when.zh} 签的。`, `Signed on ${when.en}.`),
       OUTCOMES[outcome][1],
       line && describeLine(line, wording),
       status && STATUSES[status],
+      isPublic && line?.isWithdrawal === true && STATUSES.withdrawal,
+      isPublic && line !== undefined && SAID_TO_STAND,
       isReceipt && outcome === 'included' && !line && MAYBE_REPLACED,
     ]),
   };
