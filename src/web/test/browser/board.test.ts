@@ -50,6 +50,9 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
     本期支出: '4300',
   };
   for (const [label, value] of Object.entries(typed)) await page.getByLabel(label).fill(value);
+  await page.getByLabel('本期支出').fill('5万');
+  await page.getByText('期末余额是负数').waitFor();
+  await page.getByLabel('本期支出').fill('4300');
   expect(await page.getByLabel('期末余额').innerText()).toBe('16,200.00 元');
   // What is wrong is said before the preview.
   await presses(page, '看一遍再发布');
@@ -86,6 +89,7 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
   await page.getByLabel('附件名称 1').waitFor();
   await post(page);
   await page.getByRole('button', { name: '打印公告' }).waitFor();
+  await page.getByText(/本公告更正第 \d+ 号公告/).first().waitFor();
   const corrected = page.url().split('/').pop() ?? '';
 
   await page.goto(`${program.url}/desk#/c/${estate.community}/board`);

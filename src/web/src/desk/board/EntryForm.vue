@@ -93,19 +93,21 @@ const uncoveredPeriod = computed(() =>
   isAccounts.value && duePeriod && !lastAccounts && fields.from > duePeriod.from ? { from: duePeriod.from, until: addDays(fields.from, -1) } : undefined,
 );
 const closing = computed(() => computeClosing(fields));
+const isOverdrawn = computed(() => isAccounts.value && (closing.value ?? 0) < 0);
 const settlement = computed(() => repair.value && { ...repair.value, final_sum: fields.finalSum ?? 0 });
 const excess = computed(() => settlement.value && describeExcess(settlement.value));
 watch([() => fields.finalSum, () => fields.work], () => (fields.isAboveVote = false));
 
 const parts = computed(() => {
   const date = day(new Date(serviceNow()).toISOString()).zh;
-  return toNoticeParts({
+  const entry = {
     ...body.value,
     text: fields.text,
     signature: toSignature(fields.signer, estate.value?.name ?? '', defaults.street_signature, relayedBy.value),
     date,
     ...(settlement.value && { settlement: settlement.value }),
-  });
+  };
+  return toNoticeParts(entry, entryToCorrect?.number);
 });
 
 const showsPreview = ref(false);
@@ -175,6 +177,7 @@ const post = (): Promise<void> =>
     </div>
 
     <p v-if="isAccounts && wrong['accounts']" class="complaint">✗ {{ wrong['accounts'] }}</p>
+    <p v-if="isOverdrawn && !showsPreview" class="panel warn">{{ say(T.overdrawn) }}</p>
     <p v-if="uncoveredPeriod" class="panel warn">{{ say(T.uncoveredPeriod(describePeriod(uncoveredPeriod))) }}</p>
 
     <template v-if="fields.kind === 'fund'">
@@ -228,6 +231,7 @@ const post = (): Promise<void> =>
 
   <DialogFrame v-if="showsPreview" :heading="say(T.previewEntry)" :icon="Stamp" @close="showsPreview = false">
     <p v-if="personalNumbers.length > 0" class="panel bad" role="alert">{{ say(T.hasNumbers(personalNumbers)) }}</p>
+    <p v-if="isOverdrawn" class="panel bad" role="alert">{{ say(T.overdrawn) }}</p>
     <p class="panel warn"><strong>{{ say(T.permanentWarning) }}</strong></p>
     <AnnexLinks :community="community" :annexes="fields.annexes" />
     <NoticeText kind="correction" :parts="parts" />

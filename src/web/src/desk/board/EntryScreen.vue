@@ -24,7 +24,6 @@ import PrintButton from './PrintButton.vue';
 import { T } from './words.ts';
 
 const { community, id } = defineProps<{ community: string; id: string }>();
-const path = { community, entry: id };
 const place = usePlace();
 const canEdit = computed(() => isInGroup(place.community.value));
 /** The service wrote such an entry, and it names nobody. */
@@ -33,7 +32,11 @@ function describeState({ number, content, corrected_by: correction }: BoardEntry
   if (correction) return T.entryIsCorrected(number);
   return content ? T.entryIsPublic(number) : T.entryIsDown(number);
 }
-const entryQuery = ask(() => read(api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path } })));
+const readEntry = (entry: string) => read(api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry } } }));
+const entryQuery = ask(async () => {
+  const entry = await readEntry(id);
+  return { ...entry, correctedNumber: entry.corrects ? (await readEntry(entry.corrects)).number : undefined };
+});
 </script>
 
 <template>
@@ -82,7 +85,7 @@ const entryQuery = ask(() => read(api.GET('/api/v1/communities/{community}/board
     <p v-else-if="entry.origin === 'term' && entry.content && canEdit" class="hint">{{ say(T.termStays) }}</p>
     <template v-if="entry.content">
       <AnnexLinks :community="community" :annexes="entry.content.annexes" />
-      <NoticeText kind="correction" :parts="toNoticeParts(entry.content)" />
+      <NoticeText kind="correction" :parts="toNoticeParts(entry.content, entry.correctedNumber)" />
     </template>
     <section v-else-if="entry.remainder?.text || entry.remainder?.period || entry.remainder?.settlement" class="card">
       <h2>{{ say(T.remainder) }}</h2>

@@ -42,8 +42,11 @@ export function toMatter({ text, period, accounts, settlement }: Omit<EntryText,
   return [...lines.map(({ zh }) => zh), text].join('\n');
 }
 
-export function toNoticeParts(entry: EntryText): NoticePart[] {
+/** `correctedNumber` is the number of the entry that this one corrects. */
+export function toNoticeParts(entry: EntryText, correctedNumber: number | undefined): NoticePart[] {
   const { title, signature, date } = entry;
-  const parts = { title, salutation: said('全体业主：', 'the greeting').zh, matter: toMatter(entry), signature, date };
+  const correction = correctedNumber === undefined ? [] : [said(`本公告更正第 ${String(correctedNumber)} 号公告，以本公告为准。`, 'the correction').zh];
+  const matter = [...correction, toMatter(entry)].join('\n');
+  const parts = { title, salutation: said('全体业主：', 'the greeting').zh, matter, signature, date };
   return Object.entries(parts).map(([part, words]) => ({ part, text: words }));
 }

@@ -55,6 +55,7 @@ export const T = {
       `You do not speak for this body, so the signature will say “${en}”, and needs no seal. Attach a photo of the original, and give its date in the text.`,
     ),
   details: said('收支明细（必须附上）', 'The detailed accounts (required)'),
+  overdrawn: said('期末余额是负数。请核对收入和支出有没有写错。', 'The closing balance is negative. Check income and spending for a typing mistake.'),
   closingHint: said('期初余额加收入减支出。请和明细核对。', 'Opening balance + income − spent. Compare it with the detailed accounts.'),
   addPeriod: said('填起止日期', 'Give a period'),
   contractTitle: (company: string): Said =>
