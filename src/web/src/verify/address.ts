@@ -5,7 +5,7 @@
  * A checked ballot's fragment holds seed and choices. It is taken out of the address bar and the history at once. A note stays, because
  * WeChat cannot print, and hands only the address to a browser that can.
  */
-import { findLinkedNote } from '../audit/evidence/notes.ts';
+import { findLinkedNote, toLinkParameter } from '../audit/evidence/notes.ts';
 
 /** An evidence file of this service. */
 export type EvidenceAddress = { readonly estate: string } & ({ readonly list: string } | { readonly entry: string });
@@ -29,6 +29,11 @@ export function takeAddress(): Asked {
   const [poll = '', estate, list, entry] = ['poll', 'estate', 'list', 'entry'].map((name) => /^[\w-]+$/.exec(query.get(name) ?? '')?.[0]);
   const evidence = estate === undefined ? undefined : list ? { estate, list } : entry ? { estate, entry } : undefined;
   return { poll: isPoll(poll) ? poll : undefined, reveal, evidence, note };
+}
+
+/** So that another browser shows the same, also if the note came from a picture. */
+export function putNoteInAddress(note: string, query: string): void {
+  history.replaceState(null, '', `${location.pathname}${query}#${toLinkParameter(note)}`);
 }
 
 /** Base58, as a poll's uuid. */

@@ -24,7 +24,7 @@ const saveFullForm = (): Promise<void> =>
     <div class="actions">
       <a class="button" :href="`/verify${query({ estate: path.community, list: path.list })}`" target="_blank" rel="noopener">{{ say(PUBLIC.checkResult) }}</a>
       <button type="button" class="button" :disabled="sending" @click="saveFullForm">{{ say(T.saveFullEvidence) }}</button>
-      <small>{{ say(T.fullEvidenceHint) }}</small>
+      <small>{{ say(T.fullEvidenceHint) }} {{ say(T.ownLineHint) }}</small>
     </div>
     <p v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</p>
   </section>

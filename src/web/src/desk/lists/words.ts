@@ -142,6 +142,10 @@ export const T = {
     '完整的文件可以重新计票，里面有姓名和各户的选择，只交给街道或法院。下载会记入操作记录。',
     'The full file can be counted again. It has names and choices, so give it only to the authorities or a court. The download is logged.',
   ),
+  ownLineHint: said(
+    '业主要查自己那一条是否计入的，在核对页打开完整的文件和该业主的回执图片，只把打印的报告交给本人。',
+    'To show an owner that their line counts, open the full file with their receipt on the checking page, and give them only the report.',
+  ),
   tableHint: said(
     '汇总表上有姓名和每户的回答，只交给受理的部门，不要张贴，不要发到群里。',
     'The table has names and answers. Hand it to the office; never hang it up or send it to a group.',

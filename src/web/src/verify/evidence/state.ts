@@ -1,7 +1,7 @@
 /** An evidence file and the notes that are held against it. They stand apart from the session, which the trustees' page uses without them. */
 import { computed, shallowRef } from 'vue';
 import { judgeKeptNote, readKeptNote, type KeptNote } from '../../audit/evidence/kept.ts';
-import type { EvidenceAddress } from '../address.ts';
+import { putNoteInAddress, type EvidenceAddress } from '../address.ts';
 import type { AuditedEvidence } from '../work/messages.ts';
 import { describeEvidence, findOwnPage } from './describe.ts';
 import { addOwnLine, takeOwnLine } from './own-line.ts';
@@ -39,6 +39,8 @@ export function useEvidence() {
     async addNote(kept: KeptNote): Promise<EvidenceAddress | undefined> {
       notes.value = [...notes.value.filter(({ note }) => note !== kept.note), kept];
       const found = audited.value ? undefined : await fetchReceiptStatus(kept);
+      // A file from the disk cannot be opened by an address.
+      if (found || audited.value?.query) putNoteInAddress(kept.note, audited.value?.query ?? '');
       if (found && 'estate' in found) return found;
       receiptStatus.value = found;
       return undefined;
