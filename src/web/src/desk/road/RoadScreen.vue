@@ -159,7 +159,7 @@ async function done(): Promise<void> {
       <div>
         <ClockPart :until="state === 'nominating' ? soon : (progress.road.next?.earliest ?? soon)" @jumped="refresh" />
         <p v-if="petitionWarning" class="panel warn">{{ say(withShortDays(petitionWarning.words)) }}</p>
-        <DatesCard :milestones="milestones" />
+        <DatesCard v-if="milestones.length > 0 || state === 'draft'" :milestones="milestones" />
         <FoldPart v-if="leads && (earlier.length > 0 || cancellable)" :icon="Undo2" :title="say(T.otherSteps)" :open="hasLapsed || undefined">
           <button v-if="earlier.length > 0" type="button" class="button" @click="open = 'back'">{{ say(T.back) }}</button>
           <button v-if="cancellable" type="button" class="button danger" @click="open = 'cancel'">{{ say(T.cancel) }}</button>

@@ -2,6 +2,7 @@
 import type { Phase } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
+import { serviceNow } from '../../base/service.ts';
 import { dayNamed } from '../calendar.ts';
 import { BEIJING, DAY } from '../local-time.ts';
 
@@ -122,7 +123,9 @@ export function listDates(poll: Schema<'Poll'>, road: Schema<'PollRoad'>, tasks:
   if (poll.meeting && closes) {
     const [first, last] = [dayAt(poll.meeting.opens), lastDayBefore(closes)];
     spans.push({ kind: 'voting', first, last });
-    milestones.push({ day: first, name: said('投票开始', 'Voting begins'), brief: said('投票', 'opens') });
+    const isDelayed = road.state === 'announced' && first < dayAt(serviceNow());
+    const name = isDelayed ? said('原定开始投票，还没有开始', 'Voting was to begin, and has not') : said('投票开始', 'Voting begins');
+    milestones.push({ day: first, name, brief: said('投票', 'opens') });
     milestones.push({ day: last, name: said('投票截止', 'Voting ends'), brief: said('截止', 'closes') });
   }
   for (const { period, began, last_day: lastDay } of poll.periods) {

@@ -37,9 +37,13 @@ const ends = computed(() => {
   return times[poll.state];
 });
 
+/** The timer and the cache of the poll need a moment, so a start is late only after this many milliseconds. */
+const GRACE_MS = 300_000;
 const until = computed((): Said | undefined => {
   if (ends.value === undefined) return undefined;
   const [from, to] = [short(moment(ends.value)), short(deadline(ends.value))];
+  if (poll.state === 'announced' && Date.parse(ends.value) + GRACE_MS < now.value)
+    return said(`原定 ${from.zh} 开始，现在还没有开始`, `Planned for ${from.en}, but not begun yet`);
   if (poll.state === 'announced') return said(`${from.zh} 开始投票`, `The voting begins ${from.en}`);
   if (poll.state === 'open') return said(`${to.zh} 截止`, `Ends ${to.en}`);
   return said(`到 ${to.zh}`, `until ${to.en}`);
