@@ -106,6 +106,7 @@ it('a planned period is shaded from the day on which its notice hangs, and a vot
   const { poll, road } = at({ state: 'announced', stops: [] }, [{ period: 'notice', began: '2027-01-10T02:00:00Z', last_day: '2027-01-25' }]);
   const countDays = (kind: string): number => listDates(poll, road, [createTask(kind, { poll: 'p' })]).milestones.length;
   expect([countDays('name_trustees'), countDays('cancel_lapsed')]).toEqual([2, 0]);
+  expect(listDates(poll, { ...road, state: 'cancelled' }, []).milestones).toEqual([]);
 });
 
 it('days in a year without holidays are shown as provisional', () => {

@@ -25,7 +25,7 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Said | unde
   const { id, meeting } = progress.poll;
   // The voting ends as announced, even if the service closes it later. An end at midnight belongs to the day before.
   const ended = state === 'closed' && meeting && progress.road.state !== 'cancelled' ? new Date(Date.parse(meeting.closes) - 1).toISOString() : undefined;
-  const at = ended ?? reached ?? (state === 'open' ? meeting?.opens : undefined);
+  const at = ended ?? reached ?? (state === 'open' && progress.road.state !== 'cancelled' ? meeting?.opens : undefined);
   if (at) return isOld(at) ? day(at) : short(day(at));
   const stage = progress.road.plan.find((one) => one.state === (state === 'closed' ? 'open' : state));
   // After the count the filing has the date of its task, and a poll that decided nothing has none.

@@ -116,7 +116,8 @@ export function listPlanned(plan: readonly Schema<'PlanStage'>[], road?: Schema<
 }
 
 export function listDates(poll: Schema<'Poll'>, road: Schema<'PollRoad'>, tasks: readonly Schema<'EstateTask'>[], groupUntil?: string): Dates {
-  if (tasks.some(({ kind, poll: id }) => kind === 'cancel_lapsed' && id === poll.id)) return { spans: [], milestones: [] };
+  const hasLapsed = tasks.some(({ kind, poll: id }) => kind === 'cancel_lapsed' && id === poll.id);
+  if (hasLapsed || road.state === 'cancelled') return { spans: [], milestones: [] };
   const planned = listPlanned(road.plan, road);
   const [spans, milestones] = [[...planned.spans], [...planned.milestones]];
   const closes = closeOf(poll);
