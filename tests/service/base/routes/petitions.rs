@@ -68,7 +68,6 @@ pub(super) const TABLE: &[Known] = &[
     route("DELETE", public!("/initiator/petitions/{petition}/signatures/{signature}"), Anybody, none, 404),
     route("POST", public!("/initiator/petitions/{petition}/hand-in"), Anybody, none, 204),
     route("POST", public!("/initiator/petitions/{petition}/abandon"), Anybody, none, 409),
-    // This petition needs no support, so its initiator learns nothing of the roll.
-    route("GET", public!("/initiator/petitions/{petition}/evidence.zip"), Anybody, none, 409),
+    route("GET", public!("/initiator/petitions/{petition}/evidence.zip"), Anybody, none, 200),
     route("GET", "/api/v1/communities/{community}/petitions/{petition}/evidence.zip", Roles(&["supervisor"]), none, 200),
 ];
