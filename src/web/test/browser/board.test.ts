@@ -89,7 +89,10 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
   await page.getByLabel('附件名称 1').waitFor();
   await post(page);
   await page.getByRole('button', { name: '打印公告' }).waitFor();
-  await page.getByText(/本公告更正第 \d+ 号公告/).first().waitFor();
+  await page
+    .getByText(/本公告更正第 \d+ 号公告/)
+    .first()
+    .waitFor();
   const corrected = page.url().split('/').pop() ?? '';
 
   await page.goto(`${program.url}/desk#/c/${estate.community}/board`);

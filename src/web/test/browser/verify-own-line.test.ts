@@ -60,7 +60,9 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
   await page.goto(`${program.url}/verify`);
   await page.locator('input[type=file]').setInputFiles(picture);
   await page.locator('.verdict.passed .own').waitFor();
-  expect(await page.locator('.verdict').innerText()).toMatch(/全部检查通过[^]*记名表决：通过[^]*回执：第 1 条[^]*没有改过[^]*看不出它是否计入[^]*只有工作人员的说法/);
+  expect(await page.locator('.verdict').innerText()).toMatch(
+    /全部检查通过[^]*记名表决：通过[^]*回执：第 1 条[^]*没有改过[^]*看不出它是否计入[^]*只有工作人员的说法/,
+  );
   expect([await axeViolations(page), await tooSmall(page)]).toEqual([[], []]);
   await shoot(page, 'receipt-ended');
 

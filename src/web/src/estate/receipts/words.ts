@@ -12,7 +12,10 @@ export const T = {
     '这张回执和本页显示的内容对不上。请保存回执图片，给本页截屏，一起交给居委会或街道。',
     'This receipt does not match what the page shows. Save it, take a screenshot, and give both to the subdistrict office.',
   ),
-  renewed: said('每改一次都有新回执，请保存最新的一张。旧回执只管改以前的那一条。', 'Each change has a new receipt: save the newest. An old one covers only the old entry.'),
+  renewed: said(
+    '每改一次都有新回执，请保存最新的一张。旧回执只管改以前的那一条。',
+    'Each change has a new receipt: save the newest. An old one covers only the old entry.',
+  ),
   choose: said('您家有几条记录，每条一张回执', 'Your home has several entries, each with a receipt'),
 } satisfies Record<string, Said>;
 
