@@ -72,6 +72,12 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
   await page.locator('.verdict.passed .own').waitFor();
   expect(await printReport(page, 'own-line')).toMatch(new RegExp(`${title}[^]*回执：第 1 条[^]*没有重算[^]*不能证明[^]*${fingerprint}`));
 
+  // His own page has the line behind the hash, so he needs nobody for a report with his flat and answer.
+  await follow('让报告写上我家的房号和选择');
+  await follow('核对这张回执');
+  await page.locator('.verdict.passed .own', { hasText: '同意' }).waitFor();
+  expect(await printReport(page, 'own-answer')).toMatch(/回执：第 1 条[^]*3栋1单元101[^]*同意[^]*公开的文件不能证实/);
+
   // The chair's full form is counted again, and shows what his line says.
   const session = await program.ok<{ access_token: string }>('POST', '/api/v1/sessions', { body: { login: estate.chair.login, password: PASSWORD } });
   const full = await context.request.get(`${program.url}${estate.path}/lists/${id}/evidence.zip`, {
