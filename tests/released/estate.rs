@@ -182,6 +182,16 @@ impl<'s> Estate<'s> {
         assert_eq!(String::from_utf8(file).unwrap(), "%PDF-1.4\n% 收支明细\n%%EOF\n");
     }
 
+    /// The stored entries are in the signed log, which says that it proves them only from the upgrade on.
+    fn verify_stored_entry(&self) {
+        let (folder, entry) = (self.stored.folder(), format!("board/{}", self.id("accounts")));
+        std::fs::write(folder.join("entry.zip"), self.service.get(&self.public(&format!("{entry}/evidence")))).unwrap();
+        let report: Value = serde_json::from_str(&yepiao(folder, &["verify", "entry.zip", "--json"])).unwrap();
+        let board = &report["evidence"]["board"];
+        assert_eq!(json!([board["is_joined"], board["digest"]]), json!([true, self.read_public(&entry)["digest"]]), "{report}");
+        assert!(board["posted_at"].as_i64().unwrap() < board["proved_from"].as_i64().unwrap(), "{report}");
+    }
+
     /// A member resigns. The next meeting is that of the other four, and the stored one keeps its five.
     fn change_committee(&self) {
         let read_term = || self.chair.get(&self.path("terms"))["items"][0].clone();
@@ -202,6 +212,7 @@ pub(crate) fn an_estate_goes_on_between_two_polls(stored: &Stored) {
     estate.sign_and_hand_in_petition();
     estate.answer_issue();
     estate.post_next_accounts();
+    estate.verify_stored_entry();
     estate.sign_and_close_vote();
     estate.change_committee();
 }

@@ -1,6 +1,6 @@
 /** The templates of the votes between two elections. */
 import { expect, it } from 'vitest';
-import { MODELS } from '../src/desk/items/models.ts';
+import { isModel, MODELS } from '../src/desk/items/models.ts';
 import { SUBJECTS } from '../src/desk/items/subjects.ts';
 import { fillIn, isPast, listGaps, TEMPLATES } from '../src/desk/next-vote/templates.ts';
 import { findFreeTitle } from '../src/desk/next-vote/words.ts';
@@ -19,6 +19,15 @@ it('an empty gap stays, and what is typed is taken as text', () => {
 
 it('a model has no hint in its text', () => {
   expect(Object.values(MODELS).join()).not.toMatch(/[【】]|范本/);
+});
+
+it('the model rules agree on the evidence files, and a draft from before that clause is still the model', () => {
+  const lines = MODELS['rules_of_procedure']?.split('\n') ?? [];
+  const isClause = (line: string): boolean => /证据文件和回执.*事后未被改动的证据/.test(line);
+  expect(lines.filter(isClause)).toHaveLength(1);
+  const texts = [lines, lines.filter((line) => !isClause(line)), lines.slice(1)].map((own) => own.join('\n'));
+  const toItem = (text: string) => ({ type: 'matter', subject: 'rules_of_procedure', text }) as Parameters<typeof isModel>[0];
+  expect(texts.map((text) => isModel(toItem(text)))).toEqual([true, true, false]);
 });
 
 it('a day is past however it is typed, and words are no day', () => {
