@@ -180,8 +180,8 @@ impl Finding {
                 format!("Voting would end after the preparatory group's deadline, {day}"),
             ],
             Self::PetitionLimit(day) => [
-                format!("业主的联名要在 {}以前召集，投票要到这天以后才开始", say_day(*day)),
-                format!("The owners' petition has to be answered by {day}, and voting would begin later"),
+                format!("照现在的日期，投票会晚于业主联名的期限（{}）", say_day(*day)),
+                format!("With these dates, voting would begin after {day}, the limit for the owners' petition"),
             ],
             Self::CandidateTrustees(names) => {
                 let ([zh, _], [_, en]) = (name_some(names, "位"), name_some(&quote_all(names), ""));
@@ -283,8 +283,8 @@ impl Finding {
                 "Slips, ballots and notices are told apart by the title. Change it under “Change the questions”",
             ],
             Self::PetitionLimit(_) => [
-                "公告的天数不能少，但公告贴得快，开始日期就可以提前。仍然赶不上的，请向业主和街道说明",
-                "The notice period is fixed, but quick posting allows an earlier start. If that is still late, tell the owners and the subdistrict why",
+                "公告的天数不能少。今天就能贴好公告的，请把“投票开始”改早；仍然赶不上的，请向业主和街道说明",
+                "The notice period is fixed. If you can post today, choose an earlier start. If that is still late, tell the owners and the subdistrict why",
             ],
             Self::CandidateTrustees(_) => [
                 "是同一个人的，请重新指定：候选人不应保管开票的钥匙。全部锁定以后不能再换",

@@ -74,9 +74,9 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
 
   // His own page has the line behind the hash, so he needs nobody for a report with his flat and answer.
   await follow('让报告写上我家的房号和选择');
-  await follow('核对这张回执');
+  await page.locator('.foot').getByRole('link', { name: '核对这张回执' }).click();
   await page.locator('.verdict.passed .own', { hasText: '同意' }).waitFor();
-  expect(await printReport(page, 'own-answer')).toMatch(/回执：第 1 条[^]*3栋1单元101[^]*同意[^]*公开的文件不能证实/);
+  expect(await printReport(page, 'own-answer')).toMatch(/回执：第 1 条[^]*3栋1单元101[^]*同意[^]*公开的文件不能证实[^]*须由本人再出示/);
 
   // The chair's full form is counted again, and shows what his line says.
   const session = await program.ok<{ access_token: string }>('POST', '/api/v1/sessions', { body: { login: estate.chair.login, password: PASSWORD } });

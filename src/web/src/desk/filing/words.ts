@@ -74,7 +74,10 @@ export const T = {
   day: said('哪一天', 'Day'),
   record: said('记下来', 'Record it'),
   remove: said('记错了，删除', 'A mistake: delete'),
-  removeNote: said('这一条和为它上传的材料都会删除，不能恢复。', 'This entry and what was uploaded for it are deleted for good.'),
+  removeNote: said(
+    '这一条和附在它上面的文件会删除，不能恢复。别的材料不受影响。',
+    'This entry and the files attached to it are deleted for good. Other papers stay.',
+  ),
   answer: said('收件回执和书面答复', 'Receipts and written answers'),
   finish: said('最后一步：公开“已经备案”', 'Last step: make the filing public'),
   chairFinishes: said('请组长在这一页公开“已经备案”。', 'The chair makes the filing public on this page.'),

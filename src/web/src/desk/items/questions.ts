@@ -12,7 +12,7 @@ export interface Question {
   /** Stays the same while questions change places. */
   readonly key: number;
   /** A key of `SUBJECTS`, or `RECALL`. */
-  readonly subject: string;
+  subject: string;
   title: string;
   text: string;
   /** Of an election. */

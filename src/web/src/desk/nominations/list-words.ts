@@ -47,7 +47,7 @@ export const T = {
   ownersSee: said('业主会看到这份名单', 'This is what owners will see'),
   warnings: said('请先看清楚', 'Look at this first'),
   publish: said('公布候选人', 'Publish the candidates'),
-  done: said('候选人已经公布，公示从明天算起。', 'The candidates are published; the period begins tomorrow.'),
+  done: said('候选人已经公布。公示期从公告贴好的第二天算起。', 'The candidates are published. The period begins the day after the notice is posted.'),
   stale: said(
     '名单或表决刚刚有变动。请关掉这个窗口，看过新的名单再公布。',
     'The list or the vote has just changed. Close this window, look at the new list, then publish.',

@@ -134,8 +134,8 @@ export const T = {
     'The holidays of that year are not known yet, so these days are provisional and may move.',
   ),
   earlyPosting: said(
-    '公告期从贴好的第二天算起。早贴好就早期满，投票的日子不变。',
-    'The notice period begins the day after posting. If you post sooner it ends sooner, and the days of the voting stay.',
+    '公告期从贴好的第二天算起。早贴好就早期满；投票仍按上面选的日期开始。',
+    'The notice period begins the day after posting. If you post sooner it ends sooner; voting still begins on the day chosen above.',
   ),
   noticeDays: said('公告期', 'Notice'),
   voting: said('投票', 'Voting'),

@@ -158,8 +158,8 @@ export const T = {
     'Afterwards you no longer see the roll, the votes or the filing. First finish what is left to do.',
   ),
   notFiled: said(
-    '这次选举还没有备案。现在不办，就由接手的人接着办。',
-    'The election is not filed yet. Unless it is done now, it falls to those who take over.',
+    '这次选举的备案还没有办完。可以先交接，剩下的由接手的人接着办。',
+    'The election’s filing is not finished. You can hand over now: the rest falls to those who take over.',
   ),
   keepBundle: said('备案包可以现在下载，随资料一起移交。', 'The filing’s bundle can be saved now and handed over with the papers.'),
   toFiling: said('先去备案', 'File it first'),

@@ -56,7 +56,8 @@ function isShown({ number, answers, comment, is_withdrawal }: ReceiptLine): bool
 }
 const receiptProps = computed(() => {
   const receipts = myResponse.value?.receipts ?? [];
-  return receipts.length > 0 ? { receipts, list: list.id, title: list.title, estateName, kind: PURPOSES[list.purpose], isShown } : undefined;
+  const hasEnded = list.signed_end !== undefined;
+  return receipts.length > 0 ? { receipts, list: list.id, title: list.title, estateName, kind: PURPOSES[list.purpose], isShown, hasEnded } : undefined;
 });
 
 const topElement = useTemplateRef<HTMLElement>('top');

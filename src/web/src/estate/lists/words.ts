@@ -41,10 +41,7 @@ export const T = {
   digestHint: said('交给有关部门的汇总表，算出的校验码应当和这里一样。', 'The table that is handed in has this digest, if nothing in it was changed.'),
 
   nextStep: said('下一步', 'Next'),
-  passExpired: said(
-    '时间久了，或者名册上的手机号改了，请再收一次验证码。',
-    'Some time has passed, or your number on the roll was changed; please get another code.',
-  ),
+  passExpired: said('上次的验证已经失效，请再收一次验证码。', 'Your last code is no longer valid; please get another.'),
   maySkip: said('不想答的题可以不选。', 'Leave out what you do not want to answer.'),
   several: said('（可多选）', ' (several answers allowed)'),
   severalNote: said('可多选的题，各项相加可能超过 100%。', 'Where several answers are allowed, they can add up to more than 100%.'),

@@ -12,7 +12,7 @@ import type { Receipt, ReceiptLine } from './receipt.ts';
 import './receipts.css';
 import { nameFingerprint, nameLine, nameReceipt, T } from './words.ts';
 
-const { receipts, list, title, estateName, kind, isShown } = defineProps<{
+const { receipts, list, title, estateName, kind, isShown, hasEnded } = defineProps<{
   /** At least one. They are checked once, so new ones need another `key`. */
   receipts: readonly Receipt[];
   /** The id of the list or petition. */
@@ -21,6 +21,8 @@ const { receipts, list, title, estateName, kind, isShown } = defineProps<{
   estateName: string;
   kind: Said;
   isShown: (line: ReceiptLine) => boolean;
+  /** After the end, an owner comes for the check and its report, so that is the main button. */
+  hasEnded?: boolean;
 }>();
 defineSlots<{ default?(): unknown }>();
 
@@ -60,8 +62,8 @@ const showPicture = (): void => section.value?.scrollIntoView();
       <p v-if="hasOutdated" class="small"><b>{{ say(T.renewed) }}</b></p>
       <p class="small">{{ say(T.why) }} {{ say(picture ? T.hold : T.notDrawn) }}</p>
       <img v-if="picture" class="kept" :src="picture" :alt="lines.join(' ')" />
-      <a v-if="picture && !$slots['default']" class="button" :href="picture" :download="fileName">{{ say(T.save) }}</a>
-      <p><a class="quiet" :href="chosen?.link" @click="handOverLine">{{ say(T.check) }}</a></p>
+      <a v-if="picture && (hasEnded || !$slots['default'])" class="button" :href="picture" :download="fileName">{{ say(T.save) }}</a>
+      <p v-if="!(hasEnded && $slots['default'])"><a class="quiet" :href="chosen?.link" @click="handOverLine">{{ say(T.check) }}</a></p>
       <template v-if="value.length > 1">
         <p class="small soft">{{ say(T.choose) }}</p>
         <div class="numbers">
@@ -80,8 +82,9 @@ const showPicture = (): void => section.value?.scrollIntoView();
       </template>
     </AskedPart>
   </section>
-  <div v-if="$slots['default']" class="foot" :class="{ two: picture }">
+  <div v-if="$slots['default']" class="foot" :class="{ two: hasEnded ? chosen : picture }">
     <slot />
-    <a v-if="picture" class="button main" :href="picture" :download="fileName" @click="showPicture">{{ say(T.save) }}</a>
+    <a v-if="hasEnded && chosen" class="button main" :href="chosen.link" @click="handOverLine">{{ say(T.check) }}</a>
+    <a v-else-if="picture" class="button main" :href="picture" :download="fileName" @click="showPicture">{{ say(T.save) }}</a>
   </div>
 </template>

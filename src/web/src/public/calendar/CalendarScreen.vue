@@ -28,6 +28,7 @@ const W = {
   open: said('期限未到', 'not yet due'),
   past: said('期限已过', 'past'),
   handIn: said('以材料交到街道的那天为准；准予备案以后，这里才显示是否按期。', 'The day of handing in counts. Whether it was in time shows here once the filing is accepted.'),
+  handedIn: said('以材料交到街道的那天为准。下面“备案”的日期，是街道答复以后登记的日期。', 'The day of handing in counts. The filing’s date below is when the office’s answer was entered.'),
   met: said('已按期完成', 'done in time'),
   missed: said('逾期完成', 'done late'),
   notHung: said('公告还没有贴齐，从最后一处贴出那天起算。', 'Its notice does not hang at all places yet; the period begins when it hangs at the last one.'),
@@ -111,7 +112,7 @@ const nameOf = (name: string): Said => poll.periods.find(({ period }) => period 
         <p v-else-if="own.last_day">{{ say(W.last) }} {{ say(dayNamed(own.last_day)) }}<span class="keep">{{ say(W.to24) }}</span></p>
         <p v-else-if="own.lacks_holidays_of">{{ say(lacks(own.lacks_holidays_of)) }}</p>
         <p v-else-if="own.waits_for_notice">{{ say(W.notHung) }}</p>
-        <p v-if="own.period === 'filing' && !reached(poll, 'filed')" class="small soft">{{ say(W.handIn) }}</p>
+        <p v-if="own.period === 'filing'" class="small soft">{{ say(reached(poll, 'filed') ? W.handedIn : W.handIn) }}</p>
       </li>
     </ul>
     <p class="small soft">{{ say(W.first) }}</p>

@@ -141,8 +141,8 @@ const STATUSES: Readonly<Record<LineStatus, Said>> = {
 
 /** Only the full form shows which line of a home counts. */
 const MAYBE_REPLACED = said(
-  '这里看不出它是否计入：后来改过或撤回的，这一条就不算，请用最新的回执再查。',
-  'This does not show whether it counts. If you changed or withdrew it later, it does not: check the newest receipt.',
+  '这里看不出它是否计入：后来改过或撤回的，这一条就不算，请到这次表决或征集的页面点“查我家的记录”，用最新的回执再查。',
+  'This does not show whether it counts. If you changed or withdrew it later, it does not: get the newest receipt from the list’s page, and check that.',
 );
 
 const SAID_TO_STAND = said(
