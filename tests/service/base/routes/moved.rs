@@ -23,8 +23,8 @@ fn lists_petitions_terms_meetings_board_and_issues_read_the_same_after_a_move() 
     let known = routes().into_iter().map(|route| route.known).filter(|known| known.method == "GET" && known.done == 200);
     let requests: Vec<_> = known
         .filter(|known| COMPARED.iter().any(|part| known.path.contains(part)))
-        // A workbook is compressed, with the time of asking inside.
-        .filter(|known| !known.path.ends_with(".xlsx"))
+        // Workbooks and evidence files are compressed, with the time of asking inside.
+        .filter(|known| !known.path.ends_with(".xlsx") && !known.path.contains("/evidence"))
         .inspect(|known| world.refresh(known.path))
         .map(|known| (world.path(known.path), allowed(&world, known).map(|person| format!("Bearer {}", person.token))))
         .collect();
