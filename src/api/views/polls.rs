@@ -534,6 +534,14 @@ pub(in crate::api) struct PublicPoll {
     /// nominations are accepted until the candidates are published.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
     nomination_ends: Option<String>,
+    /// Whether owners can ask for a new slip or a paper ballot: from the making of the slips until the voting ends.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    takes_requests: bool,
+    /// Whether owners who are away can ask for their slip by SMS.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    slip_by_sms: bool,
 }
 
 /// A restore of the public log from a backup or standby.
@@ -593,6 +601,8 @@ impl PublicPoll {
             nomination_ends: None,
             rehearsal: community.rehearsal_of.is_some(),
             never_began: false,
+            takes_requests: false,
+            slip_by_sms: false,
             roll_corrected: false,
             changed_phones: None,
             record_access: match audience {
@@ -607,6 +617,10 @@ impl PublicPoll {
     /// Adds the deadline for nominations.
     pub(in crate::api) fn with_nomination_end(self, end: Option<i64>) -> Self {
         Self { nomination_ends: end.map(to_rfc3339), ..self }
+    }
+
+    pub(in crate::api) fn with_offer(self, offer: crate::flows::voting::casting::requests::Offer) -> Self {
+        Self { takes_requests: offer.takes_requests, slip_by_sms: offer.has_slip_by_sms, ..self }
     }
 
     /// Sets whether the time for voting has passed without its opening.

@@ -1,7 +1,8 @@
 //! Requests for a paper ballot or a new slip.
 
+use crate::assembly::course::Phase;
 use crate::store::base::prelude::*;
-use crate::store::base::schema::{poll_voters, voter_requests};
+use crate::store::base::schema::{poll_voters, polls, voter_requests};
 use crate::store::voting::voter::VoterSummary;
 use crate::store::{Connection, Millis, Result, text_enum};
 
@@ -31,6 +32,10 @@ pub(crate) struct VoterRequest {
     pub(crate) asked_at: Millis,
     /// When it was fulfilled or marked as done.
     pub(crate) ended_at: Option<Millis>,
+    /// The numbers that owners who are away have left. JSON; sealed.
+    pub(crate) callbacks: Option<String>,
+    /// Whether only owners who are away have asked.
+    pub(crate) is_remote: bool,
 }
 
 /// Inserts a request. Returns `StoreError::Duplicate` if the voter already has an open request of this kind.
@@ -56,17 +61,48 @@ pub(crate) fn find_open_request(
 }
 
 /// Updates an open request when the voter repeats it.
-pub(crate) fn renew(conn: &mut Connection, id: &str, with_slip: bool, ends_with_vote: bool) -> Result<()> {
-    let change = (voter_requests::with_slip.eq(with_slip), voter_requests::ends_with_vote.eq(ends_with_vote));
-    diesel::update(voter_requests::table.find(id)).set(change).execute(conn)?;
+pub(crate) fn renew(conn: &mut Connection, request: &VoterRequest) -> Result<()> {
+    let change = (
+        voter_requests::with_slip.eq(request.with_slip),
+        voter_requests::ends_with_vote.eq(request.ends_with_vote),
+        voter_requests::callbacks.eq(request.callbacks.as_deref()),
+        voter_requests::is_remote.eq(request.is_remote),
+    );
+    diesel::update(voter_requests::table.find(&request.id)).set(change).execute(conn)?;
     Ok(())
 }
 
-pub(crate) fn end(conn: &mut Connection, (poll, number): (&str, i64), kind: RequestKind, now: Millis) -> Result<()> {
-    let rows = voter_requests::table.filter(voter_requests::poll_id.eq(poll)).filter(voter_requests::number.eq(number));
-    let row = rows.filter(voter_requests::wants.eq(kind)).filter(voter_requests::ended_at.is_null());
-    diesel::update(row).set(voter_requests::ended_at.eq(now)).execute(conn)?;
+/// Ends a request, or with `None` opens it again.
+pub(crate) fn set_end(conn: &mut Connection, id: &str, ended_at: Option<Millis>) -> Result<()> {
+    diesel::update(voter_requests::table.find(id)).set(voter_requests::ended_at.eq(ended_at)).execute(conn)?;
     Ok(())
+}
+
+pub(crate) fn erase_callbacks(conn: &mut Connection, poll: &str) -> Result<()> {
+    let rows = voter_requests::table.filter(voter_requests::poll_id.eq(poll));
+    diesel::update(rows).set(voter_requests::callbacks.eq(None::<String>)).execute(conn)?;
+    Ok(())
+}
+
+/// The requests of the voters with numbers in `from..=to`, oldest first.
+pub(crate) fn list_in_range(conn: &mut Connection, poll: &str, (from, to): (i64, i64)) -> Result<Vec<VoterRequest>> {
+    let rows = voter_requests::table.filter(voter_requests::poll_id.eq(poll));
+    let rows = rows.filter(voter_requests::number.ge(from)).filter(voter_requests::number.le(to));
+    Ok(rows.order((voter_requests::asked_at, voter_requests::id)).select(VoterRequest::as_select()).load(conn)?)
+}
+
+/// The ids of a community's polls that are in one of these states.
+pub(crate) fn list_polls(conn: &mut Connection, community: &str, states: &[Phase]) -> Result<Vec<String>> {
+    let rows = polls::table.filter(polls::community_id.eq(community)).filter(polls::state.eq_any(states));
+    Ok(rows.select(polls::id).load(conn)?)
+}
+
+/// Number and holders of those voters with a request whose holders contain this text. No other voter is read.
+pub(crate) fn list_requesters(conn: &mut Connection, poll: &str, holder: &str) -> Result<Vec<(i64, String)>> {
+    let numbers = voter_requests::table.filter(voter_requests::poll_id.eq(poll)).select(voter_requests::number);
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::number.eq_any(numbers));
+    let rows = rows.filter(poll_voters::holders.like(format!("%{holder}%")));
+    Ok(rows.select((poll_voters::number, poll_voters::holders)).load(conn)?)
 }
 
 /// The requests of a poll that have not ended, with their voters, oldest first.

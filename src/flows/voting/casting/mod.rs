@@ -21,6 +21,7 @@ pub(crate) mod official;
 pub(crate) mod participants;
 pub(crate) mod reminders;
 pub(crate) mod remote;
+pub(crate) mod request_states;
 pub(crate) mod requests;
 pub(crate) mod session;
 pub(crate) mod turnout;

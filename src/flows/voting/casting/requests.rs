@@ -1,27 +1,127 @@
 //! Requests for a paper ballot or a new slip. A request only informs the staff; it does not void or send anything.
 //!
-//! A request is closed when the slip is replaced, the paper ballot is handed over, somebody marks it as done, or the voting ends.
+//! An owner who is away leaves a phone number, on which the staff check who is asking. [`super::request_states`] tells the owner
+//! what became of a request.
+//!
+//! A request is closed when the slip is replaced or delivered, the paper ballot is handed over, somebody marks it as done, or the
+//! voting ends.
 //! Casting a vote closes a request only if the request was made with the slip. Otherwise staff could create a request for every
 //! home and learn who has voted by watching which requests disappear.
 
 use std::collections::HashSet;
 
+use serde::{Deserialize, Serialize};
+use zeroize::Zeroizing;
+
 use crate::assembly::course::Phase;
+use crate::assembly::message::set::Decision;
+use crate::assembly::roll_import::typed;
+use crate::election::log::opening::Maker;
 use crate::election::roll::UnitAddress;
+use crate::election::rules::Identification;
+use crate::election::time::{DAY_MS, HOUR_MS};
 use crate::flows::accounts::audit::{self, Action};
-use crate::flows::base::column;
-use crate::flows::owners::rolls;
-use crate::flows::voting::casting::{CastingPoll, session};
+use crate::flows::base::{column, fields};
+use crate::flows::owners::{messages, rolls};
+use crate::flows::voting::casting::{CastingPoll, factor, session};
+use crate::flows::voting::opening::voters;
 use crate::flows::voting::polls::{self, Poll};
-use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result};
-use crate::store::Millis;
+use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation};
 use crate::store::voting::log::{self, Participation};
 use crate::store::voting::voter;
 pub(crate) use crate::store::voting::voter_request::RequestKind;
 use crate::store::voting::voter_request::{self, VoterRequest};
+use crate::store::{Millis, TextEnum as _, text_enum};
 
 /// Maximum length of each part of an address, in characters.
 const MAX_ADDRESS_PART_LEN: usize = 100;
+const CALLBACKS_COLUMN: &str = "voter_requests.callbacks";
+/// Maximum number of phone numbers that can be left with one request.
+const MAX_CALLBACKS: usize = 5;
+/// The owners' pages show all times in Beijing time.
+const BEIJING_OFFSET_MS: Millis = 8 * HOUR_MS;
+/// From the beginning of the day of a request until it is due.
+const DUE_AFTER_MIDNIGHT_MS: Millis = DAY_MS + 19 * HOUR_MS;
+
+text_enum! {
+    /// How an owner wants to be helped to vote.
+    pub(crate) enum Way {
+        /// A new slip, brought to the door.
+        Slip,
+        /// A paper ballot, brought to the door.
+        Paper,
+        /// A slip by SMS.
+        Sms,
+        /// A paper ballot by post.
+        Post,
+        /// A paper ballot for a proxy.
+        Proxy,
+    }
+}
+
+impl Way {
+    const fn kind(self) -> RequestKind {
+        match self {
+            Self::Slip | Self::Sms => RequestKind::Slip,
+            Self::Paper | Self::Post | Self::Proxy => RequestKind::Paper,
+        }
+    }
+
+    pub(super) const fn is_remote(self) -> bool {
+        !matches!(self, Self::Slip | Self::Paper)
+    }
+}
+
+impl From<RequestKind> for Way {
+    fn from(kind: RequestKind) -> Self {
+        match kind {
+            RequestKind::Slip => Self::Slip,
+            RequestKind::Paper => Self::Paper,
+        }
+    }
+}
+
+/// What an owner asks for. It has a phone number exactly if the owner is away.
+pub(crate) struct Wish {
+    pub(super) way: Way,
+    phone: Option<Zeroizing<String>>,
+}
+
+impl Wish {
+    pub(crate) fn new(way: Way, phone: Option<&str>) -> Result<Self, Refusal> {
+        let phone = match (way.is_remote(), phone) {
+            (true, Some(phone)) => Some(Zeroizing::new(parse_callback_number(phone)?)),
+            (true, None) => return Err(Refusal::Field { field: "phone", reason: FieldFault::Empty }),
+            (false, Some(_)) => return Err(Refusal::Field { field: "phone", reason: FieldFault::Unknown }),
+            (false, None) => None,
+        };
+        Ok(Self { way, phone })
+    }
+}
+
+impl From<RequestKind> for Wish {
+    fn from(kind: RequestKind) -> Self {
+        Self { way: kind.into(), phone: None }
+    }
+}
+
+/// A mobile number, or a number abroad with `+` and its country code (at most 15 digits, E.164).
+fn parse_callback_number(text: &str) -> Result<String, Refusal> {
+    fields::phone(text).or_else(|refusal| {
+        let number = typed::half_width(text).replace([' ', '-'], "");
+        let is_abroad = number.strip_prefix('+').is_some_and(|digits| {
+            !digits.starts_with("86") && (8..=15).contains(&digits.len()) && digits.bytes().all(|byte| byte.is_ascii_digit())
+        });
+        if is_abroad { Ok(number) } else { Err(refusal) }
+    })
+}
+
+/// A number that somebody has left to be called back. Nothing proves that it is the owner's.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Callback {
+    pub(crate) way: Way,
+    pub(crate) phone: Zeroizing<String>,
+}
 
 /// A request that the staff have not handled yet.
 pub(crate) struct PendingRequest {
@@ -38,6 +138,9 @@ pub(crate) struct PendingRequest {
     pub(crate) has_slip: bool,
     /// When the request was first made.
     pub(crate) requested_at: Millis,
+    pub(crate) due_at: Millis,
+    /// Each way that was asked for, once.
+    pub(crate) ways: Vec<Way>,
 }
 
 /// Who makes the request.
@@ -49,20 +152,43 @@ enum Requester {
     SlipHolder { has_voted: bool },
 }
 
-fn accepts_requests(poll: &Poll) -> bool {
+pub(super) fn accepts_requests(poll: &Poll) -> bool {
     matches!(poll.phase(), Phase::Announced | Phase::Open)
 }
 
-/// Records a request from the session's voter. No second factor is required, because the voters who need a paper ballot are those
-/// who cannot receive the code.
-pub(crate) fn create_with_slip(ctx: &mut Context<'_>, poll: &CastingPoll, secret: &str, wants: RequestKind) -> Result<()> {
-    let session = session::load_active_session(ctx, poll, secret)?;
-    let has_voted = log::participation(ctx.conn, poll.poll_id(), &session.credential)?.is_some_and(|row| row.took_part());
-    save_request(ctx, (poll.poll_id(), session.number), wants, Requester::SlipHolder { has_voted })
+/// What an owner can ask for at present.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Offer {
+    pub(crate) takes_requests: bool,
+    pub(crate) has_slip_by_sms: bool,
 }
 
-/// Records a request for the home at an address, in any format. The response is the same for every home on the roll.
-pub(crate) fn create_by_address(ctx: &mut Context<'_>, poll: &str, address: &UnitAddress, wants: RequestKind) -> Result<()> {
+pub(crate) fn find_offer(ctx: &mut Context<'_>, poll: &Poll) -> Result<Offer> {
+    if !accepts_requests(poll) || poll.has_lapsed(ctx.now) {
+        return Ok(Offer::default());
+    }
+    let Some(list) = voter::find_voter_list(ctx.conn, &poll.row.id)? else { return Ok(Offer::default()) };
+    let allows_sms = ctx.sms.check_sends_notices().and(factor::check_level_allowed(&poll.rules, Identification::Sms)).is_ok();
+    Ok(Offer { takes_requests: true, has_slip_by_sms: allows_sms && list.made_by == Maker::Service })
+}
+
+/// The time that the owner is promised and the staff are given: 19:00 on the next day, or the end of the voting if that is sooner.
+pub(crate) fn due_at(poll: &Poll, requested_at: Millis) -> Millis {
+    let since_midnight = requested_at.saturating_add(BEIJING_OFFSET_MS).rem_euclid(DAY_MS);
+    let next_evening = requested_at.saturating_sub(since_midnight).saturating_add(DUE_AFTER_MIDNIGHT_MS);
+    poll.course.ends().map_or(next_evening, |ends| ends.min(next_evening))
+}
+
+/// Records a request from the session's voter, and returns its id. No second factor is required, because the voters who need a
+/// paper ballot are those who cannot receive the code.
+pub(crate) fn create_with_slip(ctx: &mut Context<'_>, poll: &CastingPoll, secret: &str, wish: &Wish) -> Result<String> {
+    let session = session::load_active_session(ctx, poll, secret)?;
+    let has_voted = log::participation(ctx.conn, poll.poll_id(), &session.credential)?.is_some_and(|row| row.took_part());
+    save_request(ctx, (poll.poll_id(), session.number), wish, Requester::SlipHolder { has_voted })
+}
+
+/// Records a request for the home at an address, in any format, and returns its id.
+pub(crate) fn create_by_address(ctx: &mut Context<'_>, poll: &str, address: &UnitAddress, wish: &Wish) -> Result<String> {
     for (field, text) in [("building", &address.building), ("stair", &address.stair), ("room", &address.room)] {
         if text.chars().count() > MAX_ADDRESS_PART_LEN {
             return Err(Refusal::Field { field, reason: FieldFault::Long }.into());
@@ -73,12 +199,14 @@ pub(crate) fn create_by_address(ctx: &mut Context<'_>, poll: &str, address: &Uni
         return Err(Refusal::RequestsClosed.into());
     }
     let unit = rolls::normalize_address(ctx, &community.id, address)?;
-    let numbers = voters_of_unit(ctx, poll, &unit)?;
-    if numbers.is_empty() {
-        polls::check_in_extent(ctx, &loaded_poll, address)?;
-        return Err(Refusal::HomeUnknown.into());
+    let mut request = None;
+    for number in voters_of_unit(ctx, poll, &unit)? {
+        request = Some(save_request(ctx, (poll, number), wish, Requester::Anonymous)?);
     }
-    numbers.into_iter().try_for_each(|number| save_request(ctx, (poll, number), wants, Requester::Anonymous))
+    if request.is_none() {
+        polls::check_in_extent(ctx, &loaded_poll, address)?;
+    }
+    Ok(request.ok_or(Refusal::HomeUnknown)?)
 }
 
 /// Returns the numbers of the voters who own a unit. Also finds owners of several flats whose slip went to another flat.
@@ -93,28 +221,119 @@ fn voters_of_unit(ctx: &mut Context<'_>, poll: &str, unit: &UnitAddress) -> Resu
     Ok(numbers)
 }
 
-fn save_request(ctx: &mut Context<'_>, (poll, number): (&str, i64), wants: RequestKind, requester: Requester) -> Result<()> {
+fn save_request(ctx: &mut Context<'_>, (poll, number): (&str, i64), wish: &Wish, requester: Requester) -> Result<String> {
     // Lock the poll, so that concurrent requests run one after another and the second one sees the first.
-    if !accepts_requests(&polls::lock_as_system(ctx, poll)?) {
+    let locked_poll = polls::lock_as_system(ctx, poll)?;
+    if !accepts_requests(&locked_poll) {
         return Err(Refusal::RequestsClosed.into());
     }
-    let has_slip = matches!(requester, Requester::SlipHolder { .. });
-    let ends_with_vote = matches!(requester, Requester::SlipHolder { has_voted: false });
-    if let Some(existing) = voter_request::find_open_request(ctx.conn, (poll, number), wants)? {
-        // Take `ends_with_vote` from the newest request. Otherwise a request repeated after voting would never be listed.
-        return Ok(voter_request::renew(ctx.conn, &existing.id, existing.with_slip || has_slip, ends_with_vote)?);
+    if wish.way == Way::Sms && !find_offer(ctx, &locked_poll)?.has_slip_by_sms {
+        let messages = ["这次表决不能用短信发通知单；请改用邮寄或委托", "This vote sends no slip by SMS; choose post or a proxy"];
+        return Err(fields::invalid_field("way", "unknown", messages));
     }
-    let row = VoterRequest {
+    let wants = wish.way.kind();
+    let existing = voter_request::find_open_request(ctx.conn, (poll, number), wants)?;
+    let is_new = existing.is_none();
+    let mut row = existing.unwrap_or_else(|| VoterRequest {
         id: ctx.new_id(),
         poll_id: poll.to_owned(),
         number,
         wants,
-        with_slip: has_slip,
-        ends_with_vote,
+        with_slip: false,
+        ends_with_vote: false,
         asked_at: ctx.now,
         ended_at: None,
-    };
-    Ok(voter_request::add(ctx.conn, &row)?)
+        callbacks: None,
+        is_remote: true,
+    });
+    row.with_slip |= matches!(requester, Requester::SlipHolder { .. });
+    // Take `ends_with_vote` from the newest request. Otherwise a request repeated after voting would never be listed.
+    row.ends_with_vote = matches!(requester, Requester::SlipHolder { has_voted: false });
+    match &wish.phone {
+        Some(phone) => add_callback(ctx, &mut row, wish.way, phone)?,
+        None => row.is_remote = false,
+    }
+    if is_new {
+        voter_request::add(ctx.conn, &row)?;
+    } else {
+        voter_request::renew(ctx.conn, &row)?;
+    }
+    Ok(row.id)
+}
+
+/// Keeps the numbers that others have left, so that a stranger cannot push the owner's number out.
+fn add_callback(ctx: &mut Context<'_>, row: &mut VoterRequest, way: Way, phone: &str) -> Result<()> {
+    let mut callbacks = open_callbacks(ctx, row)?;
+    callbacks.retain(|callback| *callback.phone != phone);
+    if callbacks.len() >= MAX_CALLBACKS {
+        let messages = ["这一户已经留了好几个电话；请直接打电话给工作人员", "Several numbers were left for this flat; call the staff"];
+        return Err(fields::invalid_field("phone", "taken", messages));
+    }
+    callbacks.push(Callback { way, phone: Zeroizing::new(phone.to_owned()) });
+    row.callbacks = Some(ctx.vault.seal_json(ctx.rng, StorageLocation(CALLBACKS_COLUMN, &row.id), &callbacks)?);
+    Ok(())
+}
+
+pub(super) fn open_callbacks(ctx: &Context<'_>, row: &VoterRequest) -> Result<Vec<Callback>> {
+    let Some(sealed) = &row.callbacks else { return Ok(Vec::new()) };
+    Ok(ctx.vault.open_json(StorageLocation(CALLBACKS_COLUMN, &row.id), sealed)?)
+}
+
+/// Who learns by SMS that a request has ended.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::flows) enum Audience {
+    /// The slip's own SMS says it.
+    Nobody,
+    /// Those who left a number. Whoever waits at the door has the paper in hand.
+    Callers,
+    /// Those who left a number, or else the owner.
+    Requester,
+}
+
+/// Ends the voter's open request of this kind, if there is one. The poll must be locked.
+pub(in crate::flows) fn end(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    (poll, number): (&str, i64),
+    kind: RequestKind,
+    audience: Audience,
+) -> Result<()> {
+    let Some(row) = voter_request::find_open_request(ctx.conn, (poll, number), kind)? else { return Ok(()) };
+    voter_request::set_end(ctx.conn, &row.id, Some(ctx.now))?;
+    if audience == Audience::Nobody {
+        return Ok(());
+    }
+    let mut phones: Vec<Zeroizing<String>> = open_callbacks(ctx, &row)?.into_iter().map(|callback| callback.phone).collect();
+    if audience == Audience::Requester && !row.is_remote {
+        let voter = voter::by_number(ctx.conn, poll, number)?.ok_or(Fault::Impossible("a request of nobody"))?;
+        let owner_phone = voters::phone(ctx, &voter)?.filter(|phone| !phones.contains(phone));
+        phones.extend(owner_phone);
+    }
+    phones.iter().try_for_each(|phone| messages::notify_of_decision(ctx, access.community(), Decision::RequestAnswered, phone, &[]))
+}
+
+/// Ends a request that a visit at this time has met. A visit does not help an owner who is away, and does not meet a later request.
+pub(in crate::flows) fn end_at_door(ctx: &mut Context<'_>, voter: (&str, i64), kind: RequestKind, visited_at: Millis) -> Result<()> {
+    let row = voter_request::find_open_request(ctx.conn, voter, kind)?;
+    match row.filter(|row| row.callbacks.is_none() && row.asked_at <= visited_at) {
+        Some(row) => Ok(voter_request::set_end(ctx.conn, &row.id, Some(ctx.now))?),
+        None => Ok(()),
+    }
+}
+
+/// Opens the request again that a record of this time has ended, because the record was wrong.
+pub(in crate::flows) fn reopen(
+    ctx: &mut Context<'_>,
+    (poll, number): (&str, i64),
+    kind: RequestKind,
+    recorded_at: Millis,
+) -> Result<()> {
+    let rows = voter_request::list_in_range(ctx.conn, poll, (number, number))?;
+    let has_open_request = rows.iter().any(|row| row.wants == kind && row.ended_at.is_none());
+    match rows.iter().rfind(|row| row.wants == kind).filter(|row| !has_open_request && row.ended_at == Some(recorded_at)) {
+        Some(row) => Ok(voter_request::set_end(ctx.conn, &row.id, None)?),
+        None => Ok(()),
+    }
 }
 
 /// Lists the open requests, oldest first. A canvasser gets only the requests from their assigned buildings.
@@ -131,7 +350,13 @@ pub(crate) fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll)
         participations.into_iter().filter(Participation::took_part).map(|row| row.credential).collect();
     rows.retain(|(row, voter)| !row.ends_with_vote || voter.point.as_ref().is_none_or(|point| !used_credentials.contains(point)));
     let requests = rows.into_iter().map(|(row, voter)| {
+        let callbacks = open_callbacks(ctx, &row)?;
+        let is_asked = |way: &Way| {
+            (!row.is_remote && *way == Way::from(row.wants)) || callbacks.iter().any(|callback| callback.way == *way)
+        };
         Ok(PendingRequest {
+            ways: Way::ALL.iter().copied().filter(is_asked).collect(),
+            due_at: due_at(poll, row.asked_at),
             kind: row.wants,
             id: row.id,
             number: row.number,
@@ -144,18 +369,28 @@ pub(crate) fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll)
     requests.collect()
 }
 
+/// Loads a request. A canvasser can load only those of their own buildings.
+fn load(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, id: &str) -> Result<VoterRequest> {
+    let row = voter_request::by_id(ctx.conn, poll, id)?.ok_or(Error::NotFound)?;
+    let voter = voter::by_number(ctx.conn, poll, row.number)?.ok_or(Fault::Impossible("a request of nobody"))?;
+    if access.may_work_in(&voter.building) { Ok(row) } else { Err(Refusal::OtherBuilding.into()) }
+}
+
+/// Returns the numbers that were left with a request, oldest first, and writes an audit entry.
+pub(crate) fn look_at_callbacks(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, id: &str) -> Result<Vec<Callback>> {
+    let row = load(ctx, access, &poll.row.id, id)?;
+    audit::record_in_community(ctx, access, Action::LookedAtCallbacks, &poll.row.id, &[("voter", row.number.into())])?;
+    open_callbacks(ctx, &row)
+}
+
 /// Marks a request as done, unless it is already closed. The caller must have locked the poll.
 pub(crate) fn mark_done(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, id: &str) -> Result<()> {
     let poll = poll.row.id.as_str();
-    let row = voter_request::by_id(ctx.conn, poll, id)?.ok_or(Error::NotFound)?;
-    let voter = voter::by_number(ctx.conn, poll, row.number)?.ok_or(Fault::Impossible("a request of nobody"))?;
-    if !access.may_work_in(&voter.building) {
-        return Err(Refusal::OtherBuilding.into());
-    }
+    let row = load(ctx, access, poll, id)?;
     if row.ended_at.is_some() {
         return Ok(());
     }
-    voter_request::end(ctx.conn, (poll, row.number), row.wants, ctx.now)?;
+    end(ctx, access, (poll, row.number), row.wants, Audience::Requester)?;
     audit::record_in_community(
         ctx,
         access,

@@ -14,13 +14,16 @@ use std::collections::{BTreeSet, HashMap};
 use visits::Outcome;
 
 use crate::assembly::course::Phase;
+use crate::flows::voting::casting::request_states::{self, RequestState};
+use crate::flows::voting::casting::requests::{self, RequestKind};
 use crate::flows::voting::opening::deliveries::{self, Filter, SlipSummary};
 use crate::flows::voting::opening::slips;
 use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Error, Result};
+use crate::store::Millis;
 use crate::store::accounts::account;
 use crate::store::voting::slip::{self, Slip};
-use crate::store::voting::visit;
+use crate::store::voting::{paper, visit, voter_request};
 
 /// Number of households read per query.
 const BATCH_SIZE: i64 = 1000;
@@ -38,6 +41,16 @@ pub(crate) struct Household {
     pub(crate) deliverer: Option<String>,
     /// The visits that were not withdrawn, oldest first.
     pub(crate) visits: Vec<Visit>,
+    pub(crate) requests: Vec<DoorRequest>,
+}
+
+/// What an owner has asked for on the phone and has not got yet. It stays when the home votes.
+pub(crate) struct DoorRequest {
+    pub(crate) kind: RequestKind,
+    pub(crate) state: RequestState,
+    /// Whether only owners who are away have asked.
+    pub(crate) is_remote: bool,
+    pub(crate) due_at: Millis,
 }
 
 /// A visit to a household.
@@ -47,6 +60,8 @@ pub(crate) struct Visit {
     pub(crate) visitor: String,
     /// Whether the visit contradicts the recorded delivery: the slip was handed over again, or was refused after its delivery.
     pub(crate) has_conflict: bool,
+    /// Whether it asks for a paper ballot, and one was handed to the voter since.
+    pub(crate) got_paper: bool,
 }
 
 /// Lists the households in the order of the roll, which is also the order of the visits. A canvasser sees only their assigned
@@ -91,8 +106,11 @@ fn load_households(ctx: &mut Context<'_>, poll: &Poll, page: Vec<SlipSummary>) -
     let deliverers = page.iter().filter_map(SlipSummary::delivery).map(|record| record.row.handed_by.as_str());
     let account_ids: BTreeSet<&str> = visits.iter().map(|row| row.visited_by.as_str()).chain(deliverers).collect();
     let names: HashMap<String, String> = account::names(ctx.conn, &Vec::from_iter(account_ids))?.into_iter().collect();
+    let wishing: Vec<i64> = visits.iter().filter(|row| row.outcome == Outcome::WantsPaper).map(|row| row.number).collect();
+    let hand_overs = paper::list_hand_overs(ctx.conn, id, &wishing)?;
     let mut visits = group_by_voter(visits, |row| row.number);
     let mut issued = group_by_voter(slip::list_in_range(ctx.conn, id, numbers)?, |row| row.number);
+    let mut asked = group_by_voter(voter_request::list_in_range(ctx.conn, id, numbers)?, |row| row.number);
     let to_household = |summary: SlipSummary| -> Result<Household> {
         let issued_slips = issued.remove(&summary.number).unwrap_or_default();
         let valid_slip = issued_slips.iter().find(|slip| slip.void_at.is_none() && slip.sent.is_none());
@@ -101,9 +119,20 @@ fn load_households(ctx: &mut Context<'_>, poll: &Poll, page: Vec<SlipSummary>) -
         let to_visit = |row: visit::Visit| -> Result<Visit> {
             let outcome = row.outcome;
             let visitor = names.get(&row.visited_by).cloned().unwrap_or_default();
-            Ok(Visit { has_conflict: has_conflict(&row, outcome, &summary, valid_slip), row, outcome, visitor })
+            let got_paper =
+                outcome == Outcome::WantsPaper && hand_overs.iter().any(|(number, at)| *number == row.number && *at >= row.visited_at);
+            Ok(Visit { has_conflict: has_conflict(&row, outcome, &summary, valid_slip), got_paper, row, outcome, visitor })
         };
+        let request_rows = asked.remove(&summary.number).unwrap_or_default();
+        let delivery_recorded_at = summary.delivery().map(|record| record.row.recorded_at);
+        let door_requests = request_states::pick_newest(&request_rows).into_iter().map(|row| DoorRequest {
+            kind: row.wants,
+            state: request_states::judge(poll, row, &issued_slips, delivery_recorded_at),
+            is_remote: row.is_remote,
+            due_at: requests::due_at(poll, row.asked_at),
+        });
         Ok(Household {
+            requests: door_requests.filter(|request| request.state.is_pending()).collect(),
             slip: valid_slip.map(|slip| slip.id.clone()),
             serial: slip_with_visible_serial
                 .map(|slip| slips::decrypt_serial(ctx, slip))

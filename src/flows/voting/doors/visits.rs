@@ -12,6 +12,7 @@ use crate::flows::accounts::audit::{self, Action};
 use crate::flows::base::fields;
 use crate::flows::base::files::{SanitisedFile, room};
 use crate::flows::voting::casting::reminders;
+use crate::flows::voting::casting::requests::{self, RequestKind};
 use crate::flows::voting::doors::{Household, load, photos};
 use crate::flows::voting::opening::deliveries::{self, CorrectionReason};
 use crate::flows::voting::polls::{self, Poll};
@@ -155,6 +156,9 @@ pub(crate) fn record(
     let photo = photo.map(|photo| photos::seal(ctx, access.community(), &row.id, photo)).transpose()?;
     row.delivery_id = record_delivery_if_missing(ctx, access, &household, &row)?;
     rows::add(ctx.conn, &row, photo.as_deref())?;
+    if report.outcome == Outcome::RequestFulfilled {
+        requests::end_at_door(ctx, (id, number), RequestKind::Paper, row.visited_at)?;
+    }
     if report.outcome == Outcome::WantsReminder {
         reminders::schedule_reminder(ctx, poll, number)?.ok_or(Refusal::ReminderTooLate)?;
     }
@@ -194,6 +198,9 @@ pub(crate) fn withdraw(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &P
     }
     deliveries::check_delivery_phase(poll)?;
     rows::withdraw(ctx.conn, visit, ctx.now)?;
+    if row.outcome == Outcome::RequestFulfilled {
+        requests::reopen(ctx, (id, row.number), RequestKind::Paper, row.recorded_at)?;
+    }
     audit::record_in_community(
         ctx,
         access,

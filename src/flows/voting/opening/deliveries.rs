@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use crate::assembly::course::{CourseRefusal, Phase};
 use crate::election::roll::UnitAddress;
 use crate::flows::accounts::audit::{self, Action};
+use crate::flows::voting::casting::requests::{self, RequestKind};
 use crate::flows::voting::doors::visits;
 use crate::flows::voting::opening::slips;
 use crate::flows::voting::polls::{self, Poll};
@@ -98,6 +99,9 @@ pub(in crate::flows) fn save_delivery(
         recorded_at: ctx.now,
     };
     rows::add(ctx.conn, &row)?;
+    if slip.void_at.is_none() {
+        requests::end_at_door(ctx, (id, slip.number), RequestKind::Slip, at)?;
+    }
     let details = [
         ("voter", row.number.into()),
         ("delivery", row.id.as_str().into()),
@@ -139,6 +143,7 @@ pub(crate) fn retract(
         StoreError::Duplicate => Error::Refused(Refusal::DeliveryTakenBack),
         other => other.into(),
     })?;
+    requests::reopen(ctx, (id, row.number), RequestKind::Slip, row.recorded_at)?;
     let details = [("voter", row.number.into()), ("delivery", delivery.into()), ("because", reason.as_str().into())];
     audit::record_in_community(ctx, access, Action::SlipDeliveryTakenBack, id, &details)?;
     Ok(row.number)

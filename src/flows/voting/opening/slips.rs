@@ -13,6 +13,7 @@ use crate::assembly::course::{CourseRefusal, Phase};
 use crate::election::roll::UnitAddress;
 use crate::election::serial::Serial;
 use crate::flows::accounts::audit::{self, Action};
+use crate::flows::voting::casting::requests::{self, Audience, RequestKind};
 use crate::flows::voting::opening::remote;
 use crate::flows::voting::opening::voters::{VoterFilter, credential, to_address};
 use crate::flows::voting::polls::Poll;
@@ -20,7 +21,6 @@ use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, ResultExt a
 pub(crate) use crate::store::voting::slip::VoidReason;
 use crate::store::voting::slip::{self, Slip};
 use crate::store::voting::voter::{self, Voter};
-use crate::store::voting::voter_request::{self, RequestKind};
 
 const SERIAL_COLUMN: &str = "slips.serial";
 /// Maximum number of slips for one voter. A voter who has lost this many slips must use a paper ballot.
@@ -224,7 +224,8 @@ pub(super) fn replace_slip(
     if slip::list_by_voter(ctx.conn, poll, number)?.len() > MAX_SLIPS_PER_VOTER {
         return Err(Refusal::TooManySlips.into());
     }
-    voter_request::end(ctx.conn, (poll, number), RequestKind::Slip, ctx.now)?;
+    let audience = if channel == SlipChannel::Sent { Audience::Nobody } else { Audience::Requester };
+    requests::end(ctx, access, (poll, number), RequestKind::Slip, audience)?;
     issue(ctx, access, poll, number, channel)
 }
 

@@ -5,6 +5,7 @@ use crate::election::roll::UnitAddress;
 use crate::election::serial::Serial;
 use crate::flows::accounts::audit::{self, Action};
 use crate::flows::accounts::roles::Role;
+use crate::flows::voting::casting::requests::{self, Audience, RequestKind};
 use crate::flows::voting::opening;
 use crate::flows::voting::opening::voters::VoterFilter;
 use crate::flows::voting::paper::{
@@ -14,7 +15,6 @@ use crate::flows::voting::polls::Poll;
 use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation};
 use crate::store::voting::paper::{self, Paper};
 use crate::store::voting::voter::{self, Voter};
-use crate::store::voting::voter_request::{self, RequestKind};
 
 /// Maximum number of papers that can be printed in one request.
 const MAX_PRINT_COUNT: u32 = 500;
@@ -157,7 +157,7 @@ pub(crate) fn issue(
         }
         if is_handed_over {
             paper::mark_handed_over(ctx.conn, &paper.id, &caller.account, ctx.now)?;
-            voter_request::end(ctx.conn, (id, voter.number), RequestKind::Paper, ctx.now)?;
+            requests::end(ctx, access, (id, voter.number), RequestKind::Paper, Audience::Callers)?;
         }
         issued.push(IssuedPaper::new(voter, &decrypt_serial(ctx, paper)?));
     }
@@ -243,7 +243,7 @@ pub(crate) fn record_handover(
         return Err(Refusal::PaperReturned.into());
     }
     if paper::mark_handed_over(ctx.conn, &paper.id, &caller.account, ctx.now)? {
-        voter_request::end(ctx.conn, (id, number), RequestKind::Paper, ctx.now)?;
+        requests::end(ctx, access, (id, number), RequestKind::Paper, Audience::Callers)?;
         audit::record_in_community(ctx, access, Action::PaperHandedOver, id, &[("voter", number.into())])?;
     }
     Ok(IssuedPaper::new(&voter, &serial))

@@ -8,11 +8,12 @@ use crate::flows::accounts::idempotency;
 use crate::flows::owners::codes;
 use crate::flows::{Context, Result};
 use crate::store::owners::message;
-use crate::store::voting::{cast_session, release, slip, voter};
+use crate::store::voting::{cast_session, release, slip, voter, voter_request};
 
 /// Deletes a poll's credentials, their one-time secrets, phone numbers and voting sessions. Cancels queued slip messages.
 pub(super) fn delete_voting_secrets(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
     voter::erase_secrets(ctx.conn, poll)?;
+    voter_request::erase_callbacks(ctx.conn, poll)?;
     cast_session::delete_by_poll(ctx.conn, poll)?;
     let sent = slip::list_sent_by_sms(ctx.conn, poll)?;
     let slips: Vec<&str> = sent.iter().map(|(slip, _)| slip.as_str()).collect();

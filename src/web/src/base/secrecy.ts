@@ -9,10 +9,10 @@ export const TOTALS_MAY_SHOW = said(
   'Single ballots are not published. Totals by area are, and they can show what a home chose, above all if few chose the same or few voted the same way (paper or phone).',
 );
 
-/** As on the paper ballot itself. */
+/** Stands wherever paper is asked for. */
 export const PAPER_MAY_SHOW = said(
-  '票上印有您的面积，计票人可能认出；用纸质选票的人少时，从合计也可能推算出您的选择。',
-  'Your area is printed on the paper. Tellers may recognise it, and if few use paper, the totals may show your choice.',
+  '纸质选票不如手机保密：票上印有您的面积，计票人可能认出；用的人少时，从合计常常能算出您选了什么。',
+  'Paper is less secret than the phone. Your area is printed on it, so tellers may recognise it; and if few use paper, the totals often show your choice.',
 );
 
 interface Channel {

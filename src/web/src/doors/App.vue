@@ -129,6 +129,7 @@ const recordLine = ({ community, list }: ListRound, household: Household, line: 
           v-if="door"
           :key="door.number"
           :door="door"
+          :poll="round.poll"
           :photo-rule="round.photoRule"
           @note="record(round, door, $event)"
           @withdraw="withdraw(round, door, $event)"

@@ -2,25 +2,43 @@
 /** One door: what happened there in one tap, and what was noted before. */
 import { Check } from 'lucide';
 import { computed, ref } from 'vue';
+import type { Said } from '../audit/said.ts';
+import { fetchJson } from '../base/api.ts';
 import type { Schema } from '../base/asked.ts';
-import { room } from '../base/figures.ts';
+import { deadline, room, short } from '../base/figures.ts';
+import { useForm } from '../base/form.ts';
 import { say } from '../base/lang.ts';
 import { service } from '../base/service.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import { labelled } from '../desk/words.ts';
 import AppointmentForm from './AppointmentForm.vue';
-import { findWish, judgeDoor, type Door, type Note } from './doors.ts';
+import { findRequest, findWish, judgeDoor, needsVisit, type Door, type Note, type Request } from './doors.ts';
 import HandOverForm from './HandOverForm.vue';
-import { phone } from './phone.ts';
+import { phone, refresh } from './phone.ts';
 import VisitText from './VisitText.vue';
-import { OUTCOMES, STATUSES, T, TONES } from './words.ts';
+import { OUTCOMES, promisedBy, STATUSES, T, TONES } from './words.ts';
 
-const { door, photoRule } = defineProps<{ door: Door; photoRule: Schema<'PhotoRule'> }>();
+const { door, poll, photoRule } = defineProps<{ door: Door; poll: string; photoRule: Schema<'PhotoRule'> }>();
 const emit = defineEmits<{ note: [Note]; withdraw: [id: string] }>();
 const form = ref<'hand_over' | 'appointment'>();
 const status = computed(() => judgeDoor(door));
 const WISHES = ['wants_paper', 'wants_help', 'wants_reminder'] as const;
 const wishes = computed(() => WISHES.filter((wish) => wish !== 'wants_reminder' || !service.sms?.codes_only));
+
+function describeRequest(request: Request): Said {
+  if (!needsVisit(request)) return T.askedFromAfar;
+  if (request.wants === 'paper') return T.askedPaper;
+  return door.state === 'waiting' ? T.awaitsSlip : T.askedSlip;
+}
+
+const { sending, problem, send } = useForm();
+/** It is the owner's own request, so that the owner sees it in 我家. */
+const reportLostSlip = (): Promise<void> =>
+  send(async () => {
+    const body = { building: door.building, stair: door.stair, room: door.room, wants: 'slip' };
+    await fetchJson(`polls/${encodeURIComponent(poll)}/voter-requests`, { body });
+    refresh();
+  });
 
 function handToOwner(slip: string): void {
   if (photoRule === 'always') form.value = 'hand_over';
@@ -38,6 +56,9 @@ function handToOwner(slip: string): void {
   <AppointmentForm v-else-if="form === 'appointment'" @agreed="emit('note', { outcome: 'come_back', come_back_at: $event })" />
   <template v-else>
     <p v-if="status === 'conflict'" class="panel bad">{{ say(T.conflict) }}</p>
+    <p v-for="request in door.requests" :key="request.wants" class="panel warn" role="status">
+      {{ say(describeRequest(request)) }} <b v-if="needsVisit(request)">{{ say(promisedBy(short(deadline(request.due)))) }}</b>
+    </p>
     <p v-if="status === 'no_slip'" class="panel warn">{{ say(T.noSlip) }}</p>
     <p v-if="door.state === 'handed_over' && door.deliverer">{{ say(labelled(T.deliverer, door.deliverer)) }}</p>
     <template v-if="door.state === 'waiting' && door.slip">
@@ -58,7 +79,11 @@ function handToOwner(slip: string): void {
       <button type="button" class="button" @click="form = 'appointment'">{{ say(OUTCOMES.come_back) }}</button>
       <button v-for="outcome in wishes" :key="outcome" type="button" class="button" @click="emit('note', { outcome })">{{ say(OUTCOMES[outcome]) }}</button>
       <button v-if="door.state === 'waiting'" type="button" class="button" @click="emit('note', { outcome: 'refused' })">{{ say(OUTCOMES.refused) }}</button>
+      <button v-if="door.state === 'handed_over' && !findRequest(door, 'slip')" type="button" class="button" :disabled="sending" @click="reportLostSlip">{{
+        say(T.slipLost)
+      }}</button>
     </div>
+    <p v-if="problem" class="panel bad" role="alert" tabindex="-1">{{ problem.code === 'offline' ? say(T.slipLostNeedsSignal) : problem.message }}</p>
     <h2 v-if="door.visits.length > 0">{{ say(T.history) }}</h2>
     <p v-for="visit in door.visits" :key="visit.id" class="panel visit">
       <VisitText :visit="visit" />

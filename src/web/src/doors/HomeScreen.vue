@@ -2,7 +2,7 @@
 /** The doors that wait for another visit, and all stairs. */
 import { Building2, ChevronRight, DoorClosed, LogOut, RefreshCw, ScanLine, TriangleAlert, WifiOff } from 'lucide';
 import { extentSaid } from '../base/extent.ts';
-import { moment, room, short } from '../base/figures.ts';
+import { deadline, moment, room, short } from '../base/figures.ts';
 import { useForm } from '../base/form.ts';
 import { say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
@@ -10,17 +10,19 @@ import FormProblem from '../base/parts/FormProblem.vue';
 import { signOut } from '../desk/session.ts';
 import { nameStair } from '../desk/words.ts';
 import { describeState, PURPOSES } from '../estate/lists/headline.ts';
-import { findLastVisit, groupByStair, judgeDoor, needsCare, type Door } from './doors.ts';
+import { findLastVisit, groupByStair, judgeDoor, needsCare, needsVisit, type Door } from './doors.ts';
 import { countSilent } from './households.ts';
 import { keepsStorage, needsSafari, opensOffline } from './offline.ts';
 import { phone, refresh } from './phone.ts';
 import { goTo } from './place.ts';
 import { forgetSnapshot, type ListRound, type Round } from './storage.ts';
-import { STATUSES, T, toAsk, toDeliver, TONES } from './words.ts';
+import { promisedBy, STATUSES, T, toAsk, toDeliver, TONES } from './words.ts';
 
 defineProps<{ rounds: readonly Round[]; lists: readonly ListRound[] /** Whether each round shows its button to scan with. */; scans: boolean }>();
 const appointment = (door: Door): string => findLastVisit(door)?.come_back_at ?? '';
-const listCare = (doors: readonly Door[]): Door[] => doors.filter(needsCare).sort((one, other) => appointment(one).localeCompare(appointment(other)));
+const findDue = (door: Door): string => door.requests?.find(needsVisit)?.due ?? '';
+const findTime = (door: Door): string => findDue(door) || appointment(door);
+const listCare = (doors: readonly Door[]): Door[] => doors.filter(needsCare).sort((one, other) => findTime(one).localeCompare(findTime(other)));
 const countWaiting = (doors: readonly Door[]): number => doors.filter(({ state }) => state === 'waiting').length;
 const { problem, send } = useForm();
 </script>
@@ -54,7 +56,7 @@ const { problem, send } = useForm();
             ><b>{{ say(room(door)) }}</b>{{ ' '
             }}<span class="tag" :class="TONES[judgeDoor(door)]">{{
               say(judgeDoor(door) === 'come_back' ? short(moment(appointment(door))) : STATUSES[judgeDoor(door)])
-            }}</span></span
+            }}</span>{{ ' ' }}<span v-if="findDue(door)" class="small soft keep">{{ say(promisedBy(short(deadline(findDue(door))))) }}</span></span
           >
           <AppIcon :icon="ChevronRight" />
         </button>

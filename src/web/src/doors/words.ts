@@ -53,6 +53,12 @@ export const T = {
   quick: said('交给本人，已签存根', 'To the owner, stub signed'),
   other: said('代收、信箱、手机签字', 'Family, letterbox, sign here'),
   noSlip: said('这一户现在没有能送的通知单，请组长补发。', 'There is no slip for this door; ask the chair for a new one.'),
+  slipLost: said('通知单丢了', 'Slip is lost'),
+  slipLostNeedsSignal: said('这一条要有信号才能报。没有信号，请先点“要人帮忙”。', 'This needs signal. Without, tap “Wants help” for now.'),
+  askedSlip: said('业主要补通知单。请找组长补发、打印，再送上门。', 'The owner asks for a new slip. Have the chair replace and print it, then bring it.'),
+  awaitsSlip: said('业主在等通知单。补发过的，请找组长领新的，旧的不能用。', 'The owner waits for the slip. If it was replaced, get the new one from the chair.'),
+  askedPaper: said('业主要纸质选票。请找计票人领，送到以后点“要求已办好”。', 'The owner asks for paper. Get it from a teller, bring it, and tap “Wish met”.'),
+  askedFromAfar: said('有人说业主在外地，留了电话，由组长回电话。通知单照常送。', 'The owner is said to be away; the chair calls back. Deliver the slip as usual.'),
   conflict: said('两条记录对不上。请问清楚，由记错的人或组长撤销一条。', 'Two notes disagree. Find out which is wrong; its author or the chair undoes it.'),
   history: said('上门记录', 'Visits'),
   deliverer: said('送达人', 'Delivered by'),
@@ -93,6 +99,9 @@ export const OUTCOMES: Readonly<Record<Outcome, Said>> = {
 export const STATUSES: Readonly<Record<Status, Said>> = {
   ...OUTCOMES,
   conflict: said('待核对', 'Conflict'),
+  slip_lost: T.slipLost,
+  slip_awaited: said('在等通知单', 'Awaits the slip'),
+  away: said('人在外地', 'Away'),
   delivered: said('✓ 已送', '✓ Delivered'),
   sent: said('已发短信', 'Sent by SMS'),
   no_slip: said('没有通知单', 'No slip'),
@@ -106,6 +115,9 @@ export const TONES: Readonly<Record<Status, '' | 'good' | 'warn' | 'bad'>> = {
   sent: 'good',
   nobody_home: 'warn',
   come_back: 'warn',
+  slip_lost: 'warn',
+  slip_awaited: 'warn',
+  away: '',
   wants_paper: 'warn',
   wants_help: 'warn',
   refused: 'bad',
@@ -118,6 +130,7 @@ export const RELATIONS = [said('配偶', 'spouse'), said('成年子女', 'adult 
 /** By the hour that is noted. */
 export const HOURS = { 10: said('上午', 'Morning'), 15: said('下午', 'Afternoon'), 19: said('晚上', 'Evening') };
 
+export const promisedBy = ({ zh, en }: Said): Said => said(`${zh} 前送到`, `due by ${en}`);
 export const unsent = (taps: number): Said => said(`${taps} 条存在手机里，待上传`, `${taps} kept in the phone, to be sent`);
 export const toDeliver = (doors: number): Said => (doors === 0 ? said('✓ 没有待送的', '✓ none left') : said(`还有 ${doors} 户`, `${doors} left`));
 export const toAsk = (doors: number): Said => (doors === 0 ? said('✓ 都参加了', '✓ all took part') : said(`还有 ${doors} 户`, `${doors} left`));

@@ -373,6 +373,22 @@ it('an owner asks for a reminder, and the chair reminds a stair', async () => {
   expect(clerks.flatMap(({ complaints, outside }) => [...complaints, ...outside])).toEqual([]);
 });
 
+it('a slip that was delivered and lost is on the canvasser’s list again, with the owner’s time', async () => {
+  const { doors } = await stage.chair.signIn().then(() => stage.chair.ok<{ doors: Schema<'Door'>[] }>('GET', `${stage.path}/doors`));
+  const door = doors.find(({ building, state, visits }) => building === '5' && state === 'handed_over' && visits.length === 1);
+  const { page } = track(await takePhone(browser, program, canvasser));
+  await enterStair(page, `5栋${door?.stair}单元`);
+  await openDoor(page, door?.room ?? '');
+  await tap(page, '通知单丢了');
+  await page.getByText('业主要补通知单').waitFor();
+  await shoot(page, 'doors-slip-lost');
+  await tap(page, '返回');
+  await page.getByRole('button', { name: `${door?.room} 通知单丢了` }).waitFor();
+  await tap(page, '返回');
+  await page.getByRole('button', { name: /通知单丢了.*19:00 前送到/ }).waitFor();
+  await shoot(page, 'doors-slip-lost-list');
+});
+
 it('a phone that has waited since before there were named lists opens, and sends its tap', async () => {
   const { page } = track(await takePhone(browser, program, canvasser));
   await page.context().setOffline(true);

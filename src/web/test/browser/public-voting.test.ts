@@ -5,6 +5,7 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { shortCode } from '../../src/base/short-code.ts';
 import { sitDown } from './desk.ts';
+import { fillFlat, proveOwner } from './identity.ts';
 import { Program, type Person } from './program.ts';
 import { LAPTOP, PHONE, Reader, text, USUAL_PHONE } from './reader.ts';
 import { inSight } from './sight.ts';
@@ -115,23 +116,47 @@ it('says first to scan again, and finds a ballot by its short code however it is
   });
 });
 
-it('takes a request for a new slip, which the staff then see', async () => {
+it('takes a request for a new slip, and says who comes and when, also after a reload', async () => {
   const [room] = OWNERS[5];
-  await reader.visit('', USUAL_PHONE, async (page) => {
-    await page.getByRole('link', { name: '补领通知单或纸质选票' }).click();
-    await page.getByLabel('补一张投票通知单').check();
-    await page.getByLabel('楼栋').fill('3栋');
-    await page.getByLabel('单元').fill('2');
-    await page.getByLabel('房号').fill('999');
+  await reader.visit('#/vote', USUAL_PHONE, async (page) => {
+    await page.getByRole('link', { name: '通知单丢了，或没收到' }).click();
+    await fillFlat(page, { building: '3', stair: '2', room: '999' });
     await page.click('button[type=submit]');
     await page.getByRole('alert').waitFor();
-    await page.getByLabel('房号').fill(room);
+    await fillFlat(page, { building: '3', stair: '2', room });
     await page.click('button[type=submit]');
     await page.getByText('原来的通知单仍然能用').waitFor();
+    await page.reload();
+    expect(await page.locator('.request-card').innerText()).toMatch(/补领投票通知单\s*明天送到[^]*上门，晚 7 点前/);
     expect(await axeViolations(page)).toEqual([]);
+    await shoot(page, 'request-slip');
   });
   await stage.chair.signIn();
   expect((await stage.chair.ok('GET', `${stage.path}/voter-requests`)).items).toMatchObject([{ room, wants: 'slip', with_slip: false }]);
+});
+
+it('tells an owner far away with an old number who does what, and the chair whom to call', async () => {
+  const [room] = OWNERS[4];
+  const estate = new Reader(browser, `${program.url}/e/${stage.community}`);
+  await estate.sound(['#/away', `#/away/${stage.poll}`, `#/paper/${stage.poll}`], 'ways');
+  await reader.visit('#/vote', USUAL_PHONE, async (page) => {
+    await page.getByRole('link', { name: '人在外地' }).click();
+    await page.getByLabel('邮寄纸质选票').check();
+    await page.getByText('纸质选票不如手机保密').waitFor();
+    await fillFlat(page, { building: '3', stair: '2', room });
+    await page.getByLabel('您现在用的电话').fill('139 0000 2468');
+    await shoot(page, 'request-away-form');
+    await page.click('button[type=submit]');
+    await page.getByText('明天回电话').waitFor();
+    expect(await text(page)).toContain(`寄回${HELPER.place}`);
+    await shoot(page, 'request-away');
+  });
+  const { page, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/requests`);
+  await page.getByRole('button', { name: '看电话' }).click();
+  await page.getByRole('link', { name: '13900002468' }).waitFor();
+  expect(await axeViolations(page)).toEqual([]);
+  await shoot(page, 'request-away-desk');
+  await close();
 });
 
 it('says no to a spoiled one, and why', async () => {
@@ -414,15 +439,11 @@ it('gives the record only to owners who prove who they are, a month after the re
   await reader.visit('#/files', USUAL_PHONE, async (page) => {
     await page.getByText('选举档案的公开期已满').waitFor();
     expect(await page.locator('a[href$="/record"], a[href$=".bel"], a[href$="/area.json"]').count()).toBe(0);
-    await page.getByLabel('楼栋').fill('3');
-    await page.getByLabel('单元').fill('2');
-    await page.getByLabel('房号').fill(room);
-    await page.getByLabel('业主姓名').fill(name);
+    await page.getByRole('button', { name: '业主下载选举档案' }).click();
+    await page.getByLabel('业主姓名').waitFor();
     expect(await axeViolations(page)).toEqual([]);
     await shoot(page, 'record-owner');
-    const before = await program.codes(phone);
-    await page.getByRole('button', { name: '发验证码' }).click();
-    await page.getByLabel('验证码').fill(await program.code(phone, before));
+    await proveOwner(page, program, { unit: { building: '3', stair: '2', room }, name, phone });
     const [record] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: '下载选举档案' }).click()]);
     const result = await program.ok<{ record_digest: string }>('GET', `/api/v1/public/polls/${stage.poll}/result`);
     expect(createHash('sha256').update(readFileSync(await record.path())).digest('hex')).toBe(result.record_digest);

@@ -65,7 +65,10 @@ fn a_wish_at_a_door_is_a_task_until_it_is_met(server: &Server) {
     notes(1, 0, "wants_paper");
     notes(2, 1, "wants_help");
     assert_eq!(count_wishes(), Some(json!(2)));
+    let got_paper = || open.poll.chair.get(&path(open, "doors")).ok(200)["doors"][0]["visits"][0]["got_paper"] == true;
+    assert!(!got_paper());
     desk.gives(0);
+    assert!(got_paper(), "the door's wish ends with the task");
     assert_eq!(count_wishes(), Some(json!(1)));
     notes(3, 1, "wish_met");
     assert_eq!(count_wishes(), None);

@@ -19,6 +19,7 @@ mod phones;
 mod rate;
 pub(crate) mod remote;
 mod remote_end;
+mod request_states;
 mod requests;
 mod restore;
 mod sessions;

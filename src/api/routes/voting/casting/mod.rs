@@ -5,6 +5,7 @@ mod ballots;
 mod log;
 mod lost_receipts;
 mod official;
+mod own_requests;
 mod reminders;
 mod remote;
 mod requests;
@@ -27,4 +28,5 @@ pub(in crate::api::routes) fn routes(router: &mut Router) {
     official::routes(router);
     reminders::routes(router);
     requests::routes(router);
+    own_requests::routes(router);
 }

@@ -14,7 +14,7 @@ use crate::election::language::Text;
 use crate::election::roll::UnitAddress;
 use crate::flows::Right;
 use crate::flows::accounts::access;
-use crate::flows::voting::casting::requests::{self, PendingRequest, RequestKind};
+use crate::flows::voting::casting::requests::{self, PendingRequest, RequestKind, Way};
 use crate::flows::voting::polls;
 
 /// Path parameters of a voter's request.
@@ -69,6 +69,26 @@ struct VoterRequest {
     with_slip: bool,
     #[schema(format = DateTime)]
     since: String,
+    /// By when the owner was told that somebody would come or call.
+    #[schema(format = DateTime)]
+    due: String,
+    /// How the home wants to be helped. With `sms`, `post` and `proxy`, a phone number was left.
+    ways: Vec<Way>,
+}
+
+/// The phone numbers that were left with a request.
+#[derive(Serialize, ToSchema)]
+struct RequestCallbacks {
+    /// Oldest first.
+    callbacks: Vec<RequestCallback>,
+}
+
+/// A number to call back. Anybody can leave one, so check who answers.
+#[derive(Serialize, ToSchema)]
+struct RequestCallback {
+    way: Way,
+    #[schema(value_type = String)]
+    phone: Zeroizing<String>,
 }
 
 impl From<PendingRequest> for VoterRequest {
@@ -81,8 +101,10 @@ impl From<PendingRequest> for VoterRequest {
             kind: wants,
             has_slip: with_slip,
             requested_at: since,
+            due_at,
+            ways,
         } = request;
-        Self { id, number, building, stair, room, name, wants, with_slip, since: to_rfc3339(since) }
+        Self { id, number, building, stair, room, name, wants, with_slip, since: to_rfc3339(since), due: to_rfc3339(due_at), ways }
     }
 }
 
@@ -97,7 +119,11 @@ impl ListRow for PendingRequest {
         Column(["业主", "Owner"], |request| Cell::text(&request.name)),
         Column(["要什么", "Asks for"], Self::state_cell),
         Column(["怎么申请的", "How"], |request| {
-            Cell::Label(if request.has_slip { ["凭通知单", "With the slip"] } else { ["只填了房号", "By address only"] })
+            Cell::Label(match (request.ways.contains(&request.kind.into()), request.has_slip) {
+                (false, _) => ["人在外地，留了电话", "Away; left a phone number"],
+                (true, true) => ["凭通知单", "With the slip"],
+                (true, false) => ["只填了房号", "By address only"],
+            })
         }),
         Column(["申请时间", "Since"], |request| Cell::Time(request.requested_at)),
     ];
@@ -116,7 +142,7 @@ impl ListRow for PendingRequest {
 }
 
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, request_with_slip, request_by_address, list_requests, finish_request);
+    add_routes!(router, request_with_slip, request_by_address, list_requests, show_callbacks, finish_request);
 }
 
 /// Ask for a paper ballot or a new slip, using the current slip.
@@ -128,7 +154,7 @@ pub(super) fn routes(router: &mut Router) {
 async fn request_with_slip(call: Call, path: PathParams<PublicPollPath>, body: Body<NewSessionRequest>) -> Answer {
     let NewSessionRequest { session, wants: kind } = body.read().map_err(|failure| call.problem(failure))?;
     let casting_poll = call.casting_poll(&path.poll).await?;
-    call.write_anonymous_value(move |ctx| Ok(requests::create_with_slip(ctx, &casting_poll, &session, kind)?)).await?;
+    call.write_anonymous_value(move |ctx| Ok(requests::create_with_slip(ctx, &casting_poll, &session, &kind.into())?)).await?;
     Ok(reply::send(reply::no_content()))
 }
 
@@ -143,7 +169,7 @@ async fn request_by_address(call: Call, path: PathParams<PublicPollPath>, body: 
     call.check_attempt_limit()?;
     let NewVoterRequest { building, stair, room, wants: kind } = body.read().map_err(|failure| call.problem(failure))?;
     let unit = UnitAddress { building, stair, room };
-    call.write_anonymous_value(move |ctx| Ok(requests::create_by_address(ctx, &path.poll, &unit, kind)?)).await?;
+    call.write_anonymous_value(move |ctx| Ok(requests::create_by_address(ctx, &path.poll, &unit, &kind.into())?)).await?;
     Ok(reply::send(reply::no_content()))
 }
 
@@ -161,6 +187,21 @@ fn list_requests(call: Call, path: PathParams<PollPath>, query: QueryParams<List
             let remaining = requests::list(ctx, access, &poll)?.into_iter().filter(|request| request.id > after);
             Ok(remaining.take(usize::try_from(limit).unwrap_or_default()).collect())
         })
+    })
+}
+
+/// Get the phone numbers that owners who are away have left with a request.
+///
+/// The access is recorded in the audit log.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look",
+    tag = "voting", params(VoterRequestPath), responses((status = 200, description = "The numbers", body = RequestCallbacks)))]
+fn show_callbacks(call: Call, path: PathParams<VoterRequestPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let callbacks = requests::look_at_callbacks(ctx, &access, &poll, &path.request)?.into_iter();
+        let callbacks = callbacks.map(|callback| RequestCallback { way: callback.way, phone: callback.phone }).collect();
+        reply::json(200, &RequestCallbacks { callbacks })
     })
 }
 

@@ -4,6 +4,8 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::api::to_rfc3339;
+use crate::flows::voting::casting::request_states::RequestState;
+use crate::flows::voting::casting::requests::RequestKind;
 use crate::flows::voting::doors;
 use crate::flows::voting::doors::visits::Outcome;
 use crate::flows::voting::opening::deliveries::State as SlipState;
@@ -33,6 +35,28 @@ pub(super) struct HouseholdView {
     deliverer: Option<String>,
     /// The visits, oldest first, without withdrawn ones.
     visits: Vec<Visit>,
+    /// What the owner has asked for on the phone and has not got yet. Voting does not change it.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    requests: Vec<DoorRequest>,
+}
+
+/// A request for a new slip or a paper ballot.
+#[derive(Serialize, ToSchema)]
+struct DoorRequest {
+    wants: RequestKind,
+    state: RequestState,
+    /// Whether the owner is away, and waits for a call instead of a visit.
+    away: bool,
+    /// The time that the owner was promised.
+    #[schema(format = DateTime)]
+    due: String,
+}
+
+impl From<doors::DoorRequest> for DoorRequest {
+    fn from(request: doors::DoorRequest) -> Self {
+        Self { wants: request.kind, state: request.state, away: request.is_remote, due: to_rfc3339(request.due_at) }
+    }
 }
 
 /// A visit to a household.
@@ -51,17 +75,21 @@ struct Visit {
     has_photo: bool,
     /// Whether this visit contradicts the recorded delivery, because it reports a second handover or a later refusal.
     conflicts: bool,
+    /// Present and true if it asks for a paper ballot, and one was handed to the voter since.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    got_paper: bool,
 }
 
 impl From<doors::Visit> for Visit {
-    fn from(doors::Visit { row, outcome, visitor, has_conflict: conflicts }: doors::Visit) -> Self {
+    fn from(doors::Visit { row, outcome, visitor, has_conflict: conflicts, got_paper }: doors::Visit) -> Self {
         let (at, come_back_at) = (to_rfc3339(row.visited_at), row.come_back_at.map(to_rfc3339));
-        Self { id: row.id, outcome, at, by: row.visited_by, visitor, come_back_at, has_photo: row.has_photo, conflicts }
+        Self { id: row.id, outcome, at, by: row.visited_by, visitor, come_back_at, has_photo: row.has_photo, conflicts, got_paper }
     }
 }
 
 impl From<doors::Household> for HouseholdView {
-    fn from(doors::Household { summary, slip, serial, deliverer, visits }: doors::Household) -> Self {
+    fn from(doors::Household { summary, slip, serial, deliverer, visits, requests }: doors::Household) -> Self {
         Self {
             number: summary.number,
             building: summary.unit.building,
@@ -73,6 +101,7 @@ impl From<doors::Household> for HouseholdView {
             serial,
             deliverer,
             visits: visits.into_iter().map(Visit::from).collect(),
+            requests: requests.into_iter().map(DoorRequest::from).collect(),
         }
     }
 }

@@ -14,6 +14,7 @@ use crate::api::{
 use crate::assembly::course::Phase;
 use crate::election::roll::Change;
 use crate::flows::upkeep::retention;
+use crate::flows::voting::casting::requests;
 use crate::flows::voting::opening::voters;
 use crate::flows::voting::{log, polls};
 use crate::store::voting::poll;
@@ -90,6 +91,7 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
         let view =
             PublicPoll::new(&poll, &community, &losses, lost_receipt_count, record_access).with_restorations(&restorations);
         let view = view.with_nomination_end(polls::find_nomination_end(ctx, &poll)?);
+        let view = view.with_offer(requests::find_offer(ctx, &poll)?);
         let view = view.with_never_began(poll.has_lapsed(ctx.now));
         let view = view.with_roll_corrected(polls::has_public_corrections(ctx, &poll)?);
         let view = view.with_changed_phones(voters::count_changed_phones(ctx, &poll.row.id)?);

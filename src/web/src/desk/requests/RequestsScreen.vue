@@ -3,7 +3,7 @@
 import { Mail, QrCode } from 'lucide';
 import { computed, ref } from 'vue';
 import { RouterLink } from 'vue-router';
-import { said } from '../../audit/said.ts';
+import { said, type Said } from '../../audit/said.ts';
 import type { RowOf } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
@@ -18,6 +18,7 @@ import { linkToFlat } from '../roll/flats.ts';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import { loadWork, usePlace } from '../work.ts';
+import CallbackList from './CallbackList.vue';
 
 type VoterRequest = RowOf<'/api/v1/communities/{community}/polls/{poll}/voter-requests'>;
 
@@ -42,21 +43,27 @@ const finish = (request: VoterRequest): Promise<void> =>
 const T = {
   heading: said('业主申请', 'Owners’ requests'),
   intro: said(
-    '业主申请的纸质选票由计票人发，投票通知单由组长补，都在那一户的页面上办。办完以后，申请自动从这里消失。',
-    'Tellers give out paper ballots and the chair replaces slips, both on the page of the flat. The request then leaves this list by itself.',
+    '业主申请的纸质选票由计票人发，投票通知单由组长补，都在那一户的页面上办。办完以后，申请自动从这里消失；补好的通知单还要打印，交给楼栋长送上门。',
+    'Tellers give out paper ballots and the chair replaces slips, both on the page of the flat. The request then leaves this list by itself; a new slip has still to be printed and brought.',
   ),
   when: said(
     '从发布会议公告到投票截止，业主可以在手机上申请纸质选票或新的投票通知单。现在不在这段时间，没有申请要办。',
     'From the announcement until the voting ends, owners can ask on their phones for a paper ballot or a new slip. Outside of that time no request waits.',
   ),
   find: said('房号', 'Flat'),
-  paper: said('要纸质选票', 'asks for a paper ballot'),
-  slip: said('要补一张通知单', 'asks for a new slip'),
+  due: ({ zh, en }: Said): Said => said(`已告诉业主：${zh} 前办`, `The owner was told: by ${en}`),
   unproven: said('只填了房号，不一定是本人。请先向业主核实。', 'Only the flat was typed in, by anybody. Ask the owner first.'),
   open: said('去办理', 'Open the flat'),
   finish: said('不用再办', 'Nothing more to do'),
   finished: said('申请已结束', 'The request is closed'),
   none: said('没有等着办的申请。', 'No request waits.'),
+};
+const WAYS: Readonly<Record<VoterRequest['ways'][number], Said>> = {
+  slip: said('要补一张通知单', 'asks for a new slip'),
+  paper: said('要纸质选票', 'asks for a paper ballot'),
+  sms: said('人在外地，要短信通知单', 'is away, and asks for a slip by SMS'),
+  post: said('人在外地，要邮寄纸质选票', 'is away, and asks for a paper ballot by post'),
+  proxy: said('人在外地，要委托别人', 'is away, and wants to name a proxy'),
 };
 </script>
 
@@ -77,7 +84,9 @@ const T = {
           <span class="tile warn minor"><AppIcon :icon="request.wants === 'paper' ? Mail : QrCode" /></span>
           <div class="grow">
             <strong>{{ say(room(request)) }} <span lang="zh-CN">{{ request.name }}</span></strong>
-            <p>{{ say(request.wants === 'paper' ? T.paper : T.slip) }} · {{ say(moment(request.since)) }}</p>
+            <p>{{ request.ways.map((way) => say(WAYS[way])).join(' · ') }} · {{ say(moment(request.since)) }}</p>
+            <p>{{ say(T.due(moment(request.due))) }}</p>
+            <CallbackList v-if="request.ways.some((way) => way !== request.wants)" :community="community" :poll="poll" :request="request.id" />
             <strong v-if="!request.with_slip" class="is-warn small">{{ say(T.unproven) }}</strong>
           </div>
           <RouterLink class="small-button" :to="linkToFlat(community, request)">{{ say(T.open) }}</RouterLink>

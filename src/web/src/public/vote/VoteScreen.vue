@@ -1,28 +1,37 @@
 <script setup lang="ts">
-/** How to vote. The way in is the code on each home's slip, so this page can only point to it. */
-import { ChevronRight, MessageSquareText, ScanLine } from 'lucide';
+/** How to vote. The way in is the code on each home's slip, so this page points to it, and to the ways for those who have none. */
+import { ChevronRight, FileQuestion, Mail, MapPin, MessageSquareText, ScanLine } from 'lucide';
 import { said } from '../../audit/said.ts';
+import { ask } from '../../base/asked.ts';
 import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
-import { service } from '../../base/service.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import RequestCard from '../../base/requests/RequestCard.vue';
+import { loadKeptRequests } from '../../base/requests/tickets.ts';
 import { TOTALS_MAY_SHOW } from '../../base/secrecy.ts';
-import PartLinks from '../parts/PartLinks.vue';
+import { service } from '../../base/service.ts';
 import type { Poll } from '../poll.ts';
 
-defineProps<{ poll: Poll }>();
+const { poll } = defineProps<{ poll: Poll }>();
 const W = {
-  scan: said('扫投票通知单上的二维码', 'Scan the code on your slip'),
+  scan: said('请拿出投票通知单', 'Take your slip'),
   how: said(
-    '每户有一张投票通知单。打开微信的“扫一扫”，对准上面的二维码，照着提示投票。',
-    'Each home gets a slip. Scan its QR code with WeChat or the camera, and follow the screens.',
+    '投票通知单是送到您家的一张纸。打开微信的“扫一扫”，扫那张纸上的大二维码，就能投票。',
+    'The slip is a sheet that was brought to your home. Scan its large QR code with WeChat or the camera, and vote.',
   ),
+  without: said('手里没有通知单？', 'No slip at hand?'),
   bySms: said('我收到的是短信', 'I got a text message'),
-  paper: said('纸质选票和手机投票一样有效。', 'A paper ballot counts just as one cast by phone.'),
 };
+const WAYS = [
+  { screen: 'slip', icon: FileQuestion, name: said('通知单丢了，或没收到', 'It is lost, or never came') },
+  { screen: 'away', icon: MapPin, name: said('人在外地', 'I am away') },
+  { screen: 'paper', icon: Mail, name: said('用纸质选票', 'Vote on paper') },
+];
+const kept = ask(() => loadKeptRequests(poll.id));
 </script>
 
 <template>
+  <RequestCard v-for="{ flat, request } in kept.value" :key="`${flat}/${request.way}`" :flat="flat" :request="request" />
   <section class="card" aria-labelledby="scan">
     <div class="row lead">
       <span class="tile good"><AppIcon :icon="ScanLine" /></span>
@@ -30,13 +39,15 @@ const W = {
     </div>
     <p>{{ say(W.how) }}</p>
   </section>
-  <div class="card lines">
+  <section class="card lines" aria-labelledby="without">
+    <div class="card-head"><h2 id="without">{{ say(W.without) }}</h2></div>
+    <a v-for="{ screen, icon, name } in WAYS" :key="screen" class="go" :href="`/e/${poll.community}#/${screen}/${poll.id}`"
+      ><AppIcon :icon="icon" /><span class="grow">{{ say(name) }}</span><AppIcon :icon="ChevronRight" /></a
+    >
     <a v-if="!service.sms?.codes_only" class="go" href="/r"
       ><AppIcon :icon="MessageSquareText" /><span class="grow">{{ say(W.bySms) }}</span><AppIcon :icon="ChevronRight" /></a
     >
-    <PartLinks :poll="poll" :parts="['request']" />
-  </div>
-  <p class="small soft">{{ say(W.paper) }}</p>
-  <p class="small soft">{{ say(TOTALS_MAY_SHOW) }}</p>
+  </section>
   <HelperPart :contact="poll.contact" />
+  <p class="small soft">{{ say(TOTALS_MAY_SHOW) }}</p>
 </template>

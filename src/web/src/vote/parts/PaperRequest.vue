@@ -1,36 +1,45 @@
 <script setup lang="ts">
-/** One tap asks the staff for a paper ballot. Without a session the public page asks for the flat. */
-import { ref } from 'vue';
+/** One tap asks the staff for a paper ballot, and shows who will bring it. Without a session the public page asks for the flat. */
+import { shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
+import { room } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
+import type { OwnRequest } from '../../base/requests/request.ts';
+import RequestCard from '../../base/requests/RequestCard.vue';
+import { keepTicket, loadKeptRequests } from '../../base/requests/tickets.ts';
 import { pollOf } from '../slip.ts';
 import { requestPaper, state } from '../voting.ts';
 import { guarding } from './guarding.ts';
 import ProblemPart from './ProblemPart.vue';
 
+const ASK = said('请给我家送纸质选票', 'Bring me a paper ballot');
+
 const poll = pollOf(location.pathname);
-const isSent = ref(state.session?.paper_requested ?? false);
-const { problem, busy, guarded } = guarding(() => undefined);
+const flat = state.session ? room(state.session.voter).zh : '';
+const request = shallowRef<OwnRequest>();
+const { problem, busy, guarded } = guarding();
+
+if (poll) {
+  // Without an answer the button is offered, and asking again does no harm.
+  void loadKeptRequests(poll, ['paper']).then(
+    (kept) => (request.value ??= kept.find((other) => other.flat === flat)?.request),
+    () => undefined,
+  );
+}
+
 const send = (): Promise<void> =>
   guarded(async () => {
-    await requestPaper();
-    isSent.value = true;
+    const created = await requestPaper();
+    keepTicket(created.request.poll, { ticket: created.ticket, way: 'paper', flat });
+    request.value = created.request;
   });
-
-const ASK = said('请给我家送纸质选票', 'Bring me a paper ballot');
-const SENT = said('已经告诉工作人员了。快到截止还没送来，请打电话。', 'The staff have been told. Call them if it has not come shortly before the end.');
-const NOT_VOTED = said(
-  '您还没有投票，也仍然可以用手机投；投了以后，这个申请自动取消。',
-  'You have not voted yet, and can still vote here; that ends this request.',
-);
 </script>
 
 <template>
   <ProblemPart v-if="problem" :problem="problem" />
-  <div v-if="isSent" class="panel good" role="status">
-    <p>{{ say(SENT) }}</p>
-    <p v-if="state.session?.paper_requested">{{ say(NOT_VOTED) }}</p>
-  </div>
-  <button v-else-if="state.session" type="button" class="button" :disabled="busy" @click="send">{{ say(ASK) }}</button>
-  <a v-else-if="poll" class="button" :href="`/p/${poll}#/request`">{{ say(ASK) }}</a>
+  <RequestCard v-if="request" :request="request" :flat="flat" />
+  <template v-if="!request?.due">
+    <button v-if="state.session" type="button" class="button" :disabled="busy" @click="send">{{ say(ASK) }}</button>
+    <a v-else-if="poll" class="button" :href="`/p/${poll}#/request`">{{ say(ASK) }}</a>
+  </template>
 </template>

@@ -1,0 +1,38 @@
+//! A request for a slip or a paper ballot, as its owner sees it.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::api::to_rfc3339;
+use crate::flows::voting::casting::request_states::{RequestProgress, RequestState};
+use crate::flows::voting::casting::requests::Way;
+
+/// What became of a request for a slip or a paper ballot. Nothing in it depends on whether the home has voted.
+#[derive(Serialize, ToSchema)]
+pub(in crate::api) struct OwnRequest {
+    /// The poll's id.
+    poll: String,
+    way: Way,
+    state: RequestState,
+    #[schema(format = DateTime)]
+    since: String,
+    /// By when the staff are to come or to call. Only in the states `waiting` and `ready`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    due: Option<String>,
+    /// The name of the canvasser who will come. Missing if the building has none, or if no visit is pending.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    canvasser: Option<String>,
+    /// The name of the poll's contact.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    contact_name: Option<String>,
+    /// The phone number of the poll's contact.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    contact_phone: Option<String>,
+}
+
+impl From<RequestProgress> for OwnRequest {
+    fn from(RequestProgress { poll, way, state, requested_at, due_at, canvasser, contact }: RequestProgress) -> Self {
+        let (contact_name, contact_phone) = contact.unzip();
+        Self { poll, way, state, since: to_rfc3339(requested_at), due: due_at.map(to_rfc3339), canvasser, contact_name, contact_phone }
+    }
+}

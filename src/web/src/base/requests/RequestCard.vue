@@ -1,0 +1,36 @@
+<script setup lang="ts">
+/** What became of a request, and what the owner has to know meanwhile. */
+import { computed } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { deadline, short } from '../figures.ts';
+import { say } from '../lang.ts';
+import { describeRequest, type OwnRequest } from './request.ts';
+import './requests.css';
+
+const { request, flat } = defineProps<{ request: OwnRequest; flat: string }>();
+
+const T = {
+  due: ({ zh, en }: Said): Said => said(`到 ${zh} 还没有消息，请打电话。`, `If you have heard nothing by ${en}, call.`),
+  slipStays: said('换发新的以前，原来的通知单仍然能用。', 'Your old slip works until it is replaced.'),
+  slipReplaced: said('新的通知单已经做好，旧的不能用了。', 'The new slip is made, and the old one no longer works.'),
+  paperIsNoVote: said('这还不是投票：请填好选票，在截止前交回。用手机投了票，就不用再填。', 'This is no vote yet: hand the paper back before the end. If you vote by phone, you need not.'),
+};
+
+const words = computed(() => describeRequest(request));
+const note = computed(() => {
+  if (request.state === 'ready') return T.slipReplaced;
+  if (request.state !== 'waiting') return undefined;
+  return request.way === 'slip' ? T.slipStays : request.way === 'paper' ? T.paperIsNoVote : undefined;
+});
+</script>
+
+<template>
+  <section class="card request-card" role="status">
+    <p class="request-head">
+      <b class="grow">{{ say(words.title) }}</b>{{ ' ' }}<span class="tag" :class="words.tone">{{ say(words.tag) }}</span>
+    </p>
+    <p class="soft small" lang="zh-CN">{{ flat }}</p>
+    <p><b>{{ say(words.line) }}</b></p>
+    <p v-if="request.due" class="small">{{ say(T.due(short(deadline(request.due)))) }} {{ note && say(note) }}</p>
+  </section>
+</template>

@@ -1,0 +1,115 @@
+<script setup lang="ts">
+/** Asks the staff for one of some ways to vote, and then shows what became of it. Anybody can type a flat, so a request changes nothing by itself. */
+import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue';
+import { said } from '../../audit/said.ts';
+import { fetchJson } from '../api.ts';
+import { ask, type Schema } from '../asked.ts';
+import { deadline, room, short } from '../figures.ts';
+import { useForm } from '../form.ts';
+import HelperPart from '../HelperPart.vue';
+import FlatField from '../identity/FlatField.vue';
+import { findFlatComplaint, loadIdentity } from '../identity/identity.ts';
+import { say } from '../lang.ts';
+import ChoiceField from '../parts/ChoiceField.vue';
+import FormProblem from '../parts/FormProblem.vue';
+import PrivacyNote from '../parts/PrivacyNote.vue';
+import ProblemNote from '../parts/ProblemNote.vue';
+import TextField from '../parts/TextField.vue';
+import { PAPER_MAY_SHOW } from '../secrecy.ts';
+import { isToldBySms } from '../sms-promise.ts';
+import { isRemote, type Way } from './request.ts';
+import RequestCard from './RequestCard.vue';
+import { keepTicket, loadKeptRequests, type KeptRequest } from './tickets.ts';
+import { CHOICES, listSteps, OFFICE, W } from './words.ts';
+
+const { poll, ways } = defineProps<{ poll: Schema<'PublicPoll'>; ways: readonly Way[] }>();
+
+const choices = computed(() => ways.filter((way) => way !== 'sms' || poll.slip_by_sms).map((value) => ({ value, name: say(CHOICES[value]) })));
+const way = ref<Way | ''>(ways.length === 1 ? (ways[0] ?? '') : '');
+const isAway = computed(() => ways.some(isRemote));
+const unit = ref(loadIdentity(poll.community).unit);
+const phone = ref('');
+const { sending, problem, wrong, send } = useForm();
+
+const kept = ask(() => loadKeptRequests(poll.id, ways));
+const created = shallowRef<KeptRequest>();
+const asksAgain = ref(false);
+const shown = computed(() => (asksAgain.value ? [] : created.value ? [created.value] : (kept.value ?? [])));
+const answer = useTemplateRef<HTMLElement>('answer');
+const form = useTemplateRef<HTMLFormElement>('form');
+
+function listStepsOf(chosen: Way | ''): string[] {
+  const place = poll.contact ? said(poll.contact.place, poll.contact.place) : OFFICE;
+  const end = poll.meeting?.closes;
+  return chosen && end ? listSteps(chosen, place, short(deadline(end))).map(say) : [];
+}
+const nextSteps = computed(() => {
+  const request = shown.value[0]?.request;
+  return request && ['waiting', 'closed'].includes(request.state) ? listStepsOf(request.way) : [];
+});
+
+const submit = (): Promise<void> =>
+  send(async () => {
+    const body = { unit: unit.value, way: way.value, ...(isAway.value && { phone: phone.value.trim() }) };
+    const { ticket, request } = await fetchJson(`polls/${encodeURIComponent(poll.id)}/voter-requests/own`, { body });
+    const flat = room(unit.value).zh;
+    keepTicket(poll.id, { ticket, way: request.way, flat });
+    [created.value, asksAgain.value] = [{ flat, request }, false];
+    await nextTick();
+    scrollTo(0, 0);
+    answer.value?.focus({ preventScroll: true });
+  });
+
+async function askAgain(): Promise<void> {
+  asksAgain.value = true;
+  await nextTick();
+  form.value?.querySelector('input')?.focus();
+}
+</script>
+
+<template>
+  <ProblemNote v-if="kept.problem" :problem="kept.problem" @again="kept.again()" />
+  <template v-if="shown.length > 0">
+    <div ref="answer" tabindex="-1">
+      <h2 v-if="created">{{ say(W.taken) }}</h2>
+      <RequestCard v-for="{ flat, request } in shown" :key="`${flat}/${request.way}`" :flat="flat" :request="request" />
+    </div>
+    <template v-if="nextSteps.length > 0">
+      <h2>{{ say(W.whoDoesWhat) }}</h2>
+      <ol class="request-steps">
+        <li v-for="step in nextSteps" :key="step">{{ step }}</li>
+      </ol>
+    </template>
+    <p v-if="shown[0]?.request.due" class="small soft">{{ say(W.lookAgain) }}</p>
+    <HelperPart :contact="poll.contact" />
+    <button v-if="poll.takes_requests" type="button" class="button" @click="askAgain">{{ say(W.askAgain) }}</button>
+    <div class="foot">
+      <a class="button main" :href="`/e/${poll.community}#/`">{{ say(W.toEstate) }}</a>
+    </div>
+  </template>
+  <template v-else-if="!poll.takes_requests">
+    <p class="panel warn">{{ say(poll.state === 'announced' && !poll.never_began ? W.tooEarly : W.tooLate) }}</p>
+    <HelperPart :contact="poll.contact" />
+  </template>
+  <form v-else-if="!kept.waiting" ref="form" class="task" @submit.prevent="submit">
+    <slot />
+    <ChoiceField v-if="ways.length > 1" v-model="way" :label="say(isAway ? W.how : W.what)" :choices="choices" :wrong="wrong['way']" />
+    <div aria-live="polite">
+      <ol v-if="listStepsOf(way).length > 0" class="request-steps small">
+        <li v-for="step in listStepsOf(way)" :key="step">{{ step }}</li>
+      </ol>
+      <p v-if="['paper', 'post', 'proxy'].includes(way)" class="panel warn small">{{ say(PAPER_MAY_SHOW) }}</p>
+    </div>
+    <FlatField v-model="unit" :community="poll.community" :wrong="findFlatComplaint(wrong)" />
+    <template v-if="isAway">
+      <TextField v-model="phone" :label="say(W.phone)" :hint="say(W.phoneHint)" type="tel" inputmode="tel" autocomplete="tel" :most="24" :wrong="wrong['phone']" />
+      <p v-if="isToldBySms('request') && !phone.trim().startsWith('+')" class="small">{{ say(W.toldBySms) }}</p>
+    </template>
+    <FormProblem :problem="problem" />
+    <PrivacyNote />
+    <HelperPart :contact="poll.contact" />
+    <div class="foot">
+      <button type="submit" class="button main" :disabled="sending">{{ say(W.send) }}</button>
+    </div>
+  </form>
+</template>

@@ -1,0 +1,73 @@
+/** A request for a slip or a paper ballot, in the owner's words: who comes, by when, and what became of it. */
+import { said, type Said } from '../../audit/said.ts';
+import type { Schema } from '../asked.ts';
+import { day, deadline, short } from '../figures.ts';
+import { serviceNow } from '../service.ts';
+
+export type OwnRequest = Schema<'OwnRequest'>;
+export type Way = OwnRequest['way'];
+
+export interface RequestWords {
+  readonly title: Said;
+  readonly tag: Said;
+  readonly tone: 'warn' | 'good' | '';
+  readonly line: Said;
+}
+
+const DAY_MS = 86_400_000;
+
+const TITLES: Readonly<Record<Way, Said>> = {
+  slip: said('补领投票通知单', 'A new slip'),
+  paper: said('要纸质选票', 'A paper ballot'),
+  sms: said('要短信通知单', 'A slip by SMS'),
+  post: said('邮寄纸质选票', 'A paper ballot by post'),
+  proxy: said('委托别人代投', 'Voting by proxy'),
+};
+
+const ENDS: Readonly<Record<Exclude<OwnRequest['state'], 'waiting' | 'ready'>, Omit<RequestWords, 'title'>>> = {
+  delivered: { tag: said('已送到', 'Delivered'), tone: 'good', line: said('请扫这张通知单上的二维码投票。', 'Scan the code on that slip to vote.') },
+  sent: { tag: said('已发短信', 'Sent'), tone: 'good', line: said('通知单发到了名册上的手机，请照短信投票。', 'It went to the phone on the roll. Follow the message.') },
+  closed: { tag: said('已办结', 'Closed'), tone: 'good', line: said('没有办好的话，请再申请一次，或打电话。', 'If you still need it, ask again or call.') },
+  expired: { tag: said('已结束', 'Over'), tone: '', line: said('这次投票已经结束。', 'The voting is over.') },
+};
+
+export const isRemote = (way: Way): boolean => way !== 'slip' && way !== 'paper';
+
+/** 今天, 明天 or the date. */
+function nameDay(due: string): Said {
+  // A request that is due at midnight belongs to the day before.
+  const dayAt = (millis: number): Said => day(new Date(millis).toISOString());
+  const dueDay = dayAt(Date.parse(due) - 1);
+  if (dueDay.zh === dayAt(serviceNow()).zh) return said('今天', 'today');
+  return dueDay.zh === dayAt(serviceNow() + DAY_MS).zh ? said('明天', 'tomorrow') : short(dueDay);
+}
+
+function nameClock(due: string): Said {
+  const clock = deadline(due).en.slice(-5);
+  return clock === '19:00' ? said('晚 7 点', '19:00') : said(`${clock} `, clock);
+}
+
+function nameCourier({ canvasser }: OwnRequest): Said {
+  if (!canvasser) return said('工作人员', 'The staff');
+  // Some accounts are named after the office.
+  const office = said('楼栋长', '').zh;
+  return said(canvasser.includes(office) ? canvasser : office + canvasser, canvasser);
+}
+
+function describePending(request: OwnRequest, due: string): Omit<RequestWords, 'title'> {
+  if (Date.parse(due) <= serviceNow()) {
+    const contact = [request.contact_name, request.contact_phone].filter(Boolean).join(' ');
+    const line = said(`过了约好的时间。还没办好的话，请打电话问${contact || '工作人员'}。`, `The time has passed. If you still wait, call ${contact || 'the staff'}.`);
+    return { tag: said('已过时间', 'Overdue'), tone: 'warn', line };
+  }
+  const [when, clock, courier] = [nameDay(due), nameClock(due), nameCourier(request)];
+  if (isRemote(request.way) && request.state === 'waiting') {
+    return { tag: said(`${when.zh}回电话`, `Call ${when.en}`), tone: 'warn', line: said(`工作人员给您打电话，${clock.zh}前`, `The staff will call you by ${clock.en}`) };
+  }
+  return { tag: said(`${when.zh}送到`, `Comes ${when.en}`), tone: 'warn', line: said(`${courier.zh}上门，${clock.zh}前`, `${courier.en} will come by ${clock.en}`) };
+}
+
+export function describeRequest(request: OwnRequest): RequestWords {
+  const { way, state, due = '' } = request;
+  return { title: TITLES[way], ...(state === 'waiting' || state === 'ready' ? describePending(request, due) : ENDS[state]) };
+}

@@ -1,0 +1,53 @@
+import { said, type Said } from '../../audit/said.ts';
+import type { Way } from './request.ts';
+
+export const W = {
+  what: said('您需要什么', 'What you need'),
+  how: said('选一种办法', 'Choose a way'),
+  phone: said('您现在用的电话', 'The number that you use now'),
+  phoneHint: said('工作人员打这个电话。国外号码前面加 + 和区号', 'The staff call it. Abroad, begin with + and the country code'),
+  send: said('告诉工作人员', 'Tell the staff'),
+  taken: said('工作人员已经收到', 'The staff have your request'),
+  whoDoesWhat: said('接下来怎么办', 'What comes next'),
+  lookAgain: said('办到哪一步，再打开这一页或“我家”就能看到。', 'Open this page or My home again to see how far it is.'),
+  toldBySms: said('办好以后，会发短信告诉您。', 'An SMS will tell you when it is done.'),
+  askAgain: said('再申请一次', 'Ask again'),
+  toEstate: said('回小区首页', 'To the estate’s page'),
+  tooEarly: said('投票通知单还没有做好，做好以后才能在这里申请。等不及，请打电话。', 'The slips are not made yet; you can ask here once they are. If you cannot wait, call.'),
+  tooLate: said('这次表决现在不在投票，不能申请。', 'This vote takes no ballots now, so nothing can be asked for.'),
+} satisfies Record<string, Said>;
+
+export const CHOICES: Readonly<Record<Way, Said>> = {
+  slip: said('补一张投票通知单', 'A new slip'),
+  paper: said('要一张纸质选票', 'A paper ballot'),
+  sms: said('短信发通知单（名册上的手机号要还在用）', 'A slip by SMS (the number on the roll must still work)'),
+  post: said('邮寄纸质选票（换了号码也行）', 'Paper by post (also with a new number)'),
+  proxy: said('委托别人代投（换了号码也行）', 'A proxy votes for me (also with a new number)'),
+};
+
+/** Who does what, for an owner who is away. `place` is where the staff sit, and `end` the end of the voting. */
+export function listSteps(way: Way, place: Said, end: Said): Said[] {
+  switch (way) {
+    case 'slip':
+    case 'paper':
+      return [];
+    case 'sms':
+      return [
+        said('工作人员打电话核对，再把通知单发到名册上的手机。纸质通知单同时作废。', 'The staff call to check, and send the slip to the phone on the roll. The printed slip becomes void.'),
+        said(`您照着短信，在 ${end.zh} 前用手机投票。要填证件号码的最后四位。`, `You follow the message and vote by ${end.en}. It asks for the last four characters of your ID number.`),
+      ];
+    case 'post':
+      return [
+        said('工作人员打电话，核对身份证和房产证，再把选票寄给您。', 'The staff call, check your ID card and title deed, and post you a ballot.'),
+        said(`您填好，在信封上签名，寄回${place.zh}。${end.zh} 前寄到才算。`, `You fill it in, sign the envelope and post it to ${place.en}. It must arrive by ${end.en}.`),
+      ];
+    case 'proxy':
+      return [
+        said('工作人员打电话核对，把空白委托书发给您。', 'The staff call to check, and send you the blank authority.'),
+        said('您填好、签名，交给或寄给一位满 18 周岁的亲友。', 'You fill it in, sign it, and give or post it to an adult whom you trust.'),
+        said(`亲友带着委托书和自己的身份证，${end.zh} 前到${place.zh}，替您投纸质选票。`, `With it and their own ID card, they vote for you on paper at ${place.en} by ${end.en}.`),
+      ];
+  }
+}
+
+export const OFFICE = said('工作人员那里', 'the staff');

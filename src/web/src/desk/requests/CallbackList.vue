@@ -1,0 +1,54 @@
+<script setup lang="ts">
+/** The numbers that an owner who is away has left, each with what the staff have to do. Showing them writes an audit entry. */
+import { shallowRef } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import type { Schema } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { api, read } from '../client.ts';
+
+type Callback = Schema<'RequestCallback'>;
+
+const { community, poll, request } = defineProps<{ community: string; poll: string; request: string }>();
+
+const T = {
+  show: said('看电话', 'Show the number'),
+  check: said(
+    '电话谁都能填。请先打名册上的号码；打不通，再打这个，用视频看身份证和房产证。',
+    'Anybody can leave a number. Call the one on the roll first; if that fails, call this one and see ID card and title deed by video.',
+  ),
+};
+const STEPS: Readonly<Partial<Record<Callback['way'], Said>>> = {
+  sms: said('问清名册上的号码还在用，再由组长用短信发通知单。', 'If the number on the roll still works, the chair sends the slip by SMS.'),
+  post: said(
+    '问清地址。计票人发一张纸质选票，连信封寄出；寄回来照常收票。',
+    'Ask for the address. A teller issues a paper ballot and posts it with its envelope; it is received like any other.',
+  ),
+  proxy: said(
+    '把空白委托书发给业主。代理人带来原件，登记委托以后发纸质选票。',
+    'Send the blank authority. When the proxy brings the original, record it and issue a paper ballot.',
+  ),
+};
+
+const callbacks = shallowRef<readonly Callback[]>();
+const { sending, problem, send } = useForm();
+const show = (): Promise<void> =>
+  send(async () => {
+    const params = { path: { community, poll, request } };
+    callbacks.value = (await read(api.POST('/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look', { params }))).callbacks;
+  });
+</script>
+
+<template>
+  <div v-if="callbacks" class="panel" role="status">
+    <p>{{ say(T.check) }}</p>
+    <p v-for="{ phone, way } in callbacks" :key="phone">
+      <a :href="`tel:${phone}`">{{ phone }}</a> {{ say(STEPS[way] ?? T.check) }}
+    </p>
+  </div>
+  <p v-else>
+    <button type="button" class="small-button" :disabled="sending" @click="show">{{ say(T.show) }}</button>
+  </p>
+  <FormProblem :problem="problem" />
+</template>

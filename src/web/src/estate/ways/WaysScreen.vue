@@ -1,0 +1,87 @@
+<script setup lang="ts">
+/** 人在外地, 用纸质 and 通知单丢了. With a poll in the address it asks the staff; without, it leads to the running polls and says how lists work. */
+import { ChevronRight } from 'lucide';
+import { computed } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { useHead } from '../../base/frame.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import type { Way } from '../../base/requests/request.ts';
+import { linkTo, place } from '../../public/place.ts';
+import type { Estate } from '../estate.ts';
+import PollWays from './PollWays.vue';
+
+interface Topic {
+  readonly title: Said;
+  readonly heading: Said;
+  readonly ways: readonly Way[];
+  /** Stands above the poll's form. */
+  readonly intro: Said;
+  /** How a survey, a draft or a signed vote is answered. */
+  readonly inLists: readonly Said[];
+}
+
+const { estate, subpath } = defineProps<{ estate: Estate; subpath: string }>();
+
+const AWAY: Topic = {
+  title: said('人在外地', 'Away'),
+  heading: said('在外地也能参加', 'You can take part from afar'),
+  ways: ['sms', 'post', 'proxy'],
+  intro: said('这次投票只认名册上原来的手机号。', 'This vote uses the number that was on the roll.'),
+  inLists: [
+    said('名册上的手机号还在用，在哪里都能用手机办；不用了，请先换手机号。', 'With the number on the roll you can answer from anywhere. If it is gone, change it first.'),
+    said('也可以写一份委托书，签上名，请亲友带给业委会，替您在纸上签字。', 'Or sign an authority, with which somebody goes to the committee and signs on paper for you.'),
+  ],
+};
+const PAPER: Topic = {
+  title: said('用纸质', 'On paper'),
+  heading: said('不用手机也能参加', 'You need no phone'),
+  ways: ['paper'],
+  intro: said('纸质选票一样算数，工作人员送上门。', 'A paper ballot counts just the same, and is brought to your door.'),
+  inLists: [
+    said('请找楼栋长或业委会：上门记下您的回答，或者给您一张表，由您签字。', 'Ask your building’s chief or the committee. They note your answer at the door, or give you a form to sign.'),
+    said('经手的人看得到您的回答。', 'Whoever takes your answer sees it.'),
+  ],
+};
+const SLIP: Topic = {
+  title: said('补领通知单', 'A new slip'),
+  heading: said('通知单丢了，或没收到？', 'Slip lost, or never came?'),
+  ways: ['slip'],
+  intro: said('填上房号，工作人员给您送一张上门。', 'Enter your flat, and the staff will bring you one.'),
+  inLists: [],
+};
+const T = {
+  polls: said('业主大会投票', 'Votes of the owners’ assembly'),
+  noPoll: said('现在没有要用通知单的投票。', 'No vote needs a slip at present.'),
+  lists: said('意见调查、记名表决', 'Surveys and signed votes'),
+  changePhone: said('换手机号', 'Change my number'),
+  leaveWord: said('留言，请工作人员联系我', 'Leave word for the staff'),
+};
+
+const screen = place.value.part;
+const topic = screen === 'away' ? AWAY : screen === 'paper' ? PAPER : SLIP;
+const runningPolls = computed(() => estate.polls.filter(({ state, never_began }) => state === 'open' || (state === 'announced' && !never_began)));
+useHead(() => ({ title: topic.title }));
+</script>
+
+<template>
+  <h1 tabindex="-1">{{ say(topic.heading) }}</h1>
+  <PollWays v-if="subpath" :poll="subpath" :ways="topic.ways">
+    <p class="small">{{ say(topic.intro) }}</p>
+  </PollWays>
+  <template v-else>
+    <section v-if="runningPolls.length > 0" class="card lines">
+      <div class="card-head"><h2>{{ say(T.polls) }}</h2></div>
+      <a v-for="{ id, title } in runningPolls" :key="id" class="go" :href="linkTo(screen, id)">
+        <span class="grow" lang="zh-CN">{{ title }}</span><AppIcon :icon="ChevronRight" />
+      </a>
+    </section>
+    <p v-else-if="topic === SLIP" class="card">{{ say(T.noPoll) }}</p>
+    <section v-if="topic.inLists.length > 0" class="card">
+      <h2>{{ say(T.lists) }}</h2>
+      <p v-for="line in topic.inLists" :key="line.en">{{ say(line) }}</p>
+      <a v-if="topic === AWAY" class="go" :href="linkTo('phone')"><span class="grow">{{ say(T.changePhone) }}</span><AppIcon :icon="ChevronRight" /></a>
+      <a class="go" :href="linkTo('issues', 'new')"><span class="grow">{{ say(T.leaveWord) }}</span><AppIcon :icon="ChevronRight" /></a>
+    </section>
+  </template>
+</template>

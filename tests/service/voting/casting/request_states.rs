@@ -1,0 +1,206 @@
+//! What an owner, the canvasser and the chair see of a request for a slip or for paper.
+
+use serde_json::{Value, json};
+
+use super::deliveries::assigns;
+use super::organiser::of_room;
+use super::remote::{PHONE, by_day, sends};
+use super::world::{Open, is_told_of, roll};
+use crate::stories;
+use crate::support::owner::Browser;
+use crate::support::server::{Answer, Person, Server};
+use crate::upkeep::tasks::find_task;
+use crate::voting::opening::{Announced, DAY};
+
+/// Not on the roll.
+const NEW_PHONE: &str = "13900002468";
+
+fn flat() -> Value {
+    json!({ "building": "1", "stair": "1", "room": "101" })
+}
+
+fn own_path(poll: &Announced<'_>) -> String {
+    format!("/api/v1/public/polls/{}/voter-requests/own", poll.poll)
+}
+
+fn ask(open: &Open<'_>, way: &str, phone: Option<&str>) -> Answer {
+    open.server.post(&own_path(&open.poll), &json!({ "unit": flat(), "way": way, "phone": phone }))
+}
+
+fn follow(open: &Open<'_>, created: &Value) -> Value {
+    let request = open.server.request("GET", &own_path(&open.poll));
+    request.header("Yepiao-Secret", created["ticket"].as_str().unwrap()).send().ok(200)
+}
+
+fn find_door(open: &Open<'_>, staff: &Person<'_>) -> Value {
+    let doors = staff.get(&format!("{}/doors", open.poll.path)).ok(200)["doors"].take();
+    doors.as_array().unwrap().iter().find(|door| door["building"] == "1" && door["room"] == "101").unwrap().clone()
+}
+
+fn visit(open: &Open<'_>, staff: &Person<'_>, id: u8, outcome: &str) {
+    let door = find_door(open, staff);
+    let mut body = json!({ "id": format!("{id:032x}"), "number": door["number"], "outcome": outcome, "at": "2099-01-01T00:00:00Z" });
+    if outcome == "in_person" {
+        body["slip"] = door["slip"].clone();
+    }
+    staff.post(&format!("{}/visits", open.poll.path), &body).ok(200);
+    open.server.wait(1);
+}
+
+fn take_back(open: &Open<'_>, staff: &Person<'_>, id: u8) {
+    staff.request("POST", &format!("{}/visits/{id:032x}/take-back", open.poll.path)).send().ok(200);
+}
+
+fn list_pending(open: &Open<'_>) -> Value {
+    open.poll.chair.get(&format!("{}/voter-requests", open.poll.path)).ok(200)["items"].take()
+}
+
+fn act_on(open: &Open<'_>, request: &Value, act: &str) -> Answer {
+    open.poll.chair.request("POST", &format!("{}/voter-requests/{}/{act}", open.poll.path, request["id"].as_str().unwrap())).send()
+}
+
+fn replace_slip(open: &Open<'_>) {
+    let path = format!("{}/voters/{}/slip", open.poll.path, of_room(open, "1-1-101").number);
+    open.poll.chair.post(&path, &json!({ "because": "lost" })).ok(204);
+}
+
+fn a_lost_slip_is_followed_from_the_request_to_the_door(server: &Server) {
+    let mut open = Open::new(server, 4);
+    open.poll.chair = by_day(server, &open.poll.chair);
+    let (canvasser, neighbour) = (open.poll.appoints("canvasser"), open.poll.appoints("canvasser"));
+    assigns(&open, &neighbour, &json!(["2"]));
+    visit(&open, &open.poll.chair, 1, "in_person");
+
+    let created = ask(&open, "slip", None).ok(201);
+    assert_eq!(created["request"]["canvasser"], Value::Null);
+    assigns(&open, &canvasser, &json!(["1号楼"]));
+    let request = follow(&open, &created);
+    assert_eq!((&request["state"], &request["canvasser"]), (&json!("waiting"), &json!("王小明")));
+    let tomorrow = server.now().to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(8))).date().tomorrow().unwrap();
+    let due = request["due"].as_str().unwrap();
+    let parse = |time: &str| time.parse::<jiff::Timestamp>().unwrap();
+    assert_eq!(parse(due), parse(&format!("{tomorrow}T19:00:00+08:00")));
+    assert_eq!(list_pending(&open)[0]["due"], due);
+    let tasks = open.poll.chair.get(&format!("/api/v1/communities/{}/tasks", open.poll.community)).ok(200);
+    assert_eq!(find_task(&tasks, "voter_requests")["due"], tomorrow.to_string());
+    let at_door = |state| json!([{ "wants": "slip", "state": state, "away": false, "due": due }]);
+    assert_eq!(find_door(&open, &canvasser)["requests"], at_door("waiting"));
+    // A browser that has lost its ticket asks again.
+    assert_eq!(ask(&open, "slip", None).ok(201)["request"], request);
+    server.request("GET", &own_path(&open.poll)).header("Yepiao-Secret", "forged.ticket").send().problem(404, "not_found");
+
+    replace_slip(&open);
+    assert_eq!(follow(&open, &created)["state"], "ready");
+    assert_eq!(find_door(&open, &canvasser)["requests"], at_door("ready"));
+    visit(&open, &canvasser, 2, "in_person");
+    let delivered = follow(&open, &created);
+    assert_eq!((&delivered["state"], &delivered["due"]), (&json!("delivered"), &Value::Null));
+    assert_eq!(find_door(&open, &canvasser)["requests"], Value::Null);
+
+    // 我家 has it on any phone, and the neighbour's has not.
+    let list_own = |unit: &Value, name, phone| {
+        let browser = Browser::new(server, &open.poll.community);
+        let pass = browser.sign_in(unit, name, phone);
+        browser.request("GET", "home").header("Yepiao-Secret", &pass).send().ok(200)["requests"].take()
+    };
+    assert_eq!(list_own(&flat(), "业主甲", PHONE), json!([delivered]));
+    assert_eq!(list_own(&json!({ "building": "1", "stair": "1", "room": "102" }), "业主丙", "13804310002"), json!([]));
+}
+
+fn a_visit_meets_a_request_until_it_is_taken_back(server: &Server) {
+    let mut open = Open::new(server, 2);
+    let (slip, paper) = (ask(&open, "slip", None).ok(201), ask(&open, "paper", None).ok(201));
+    let states = |open: &Open<'_>| [&slip, &paper].map(|created| follow(open, created)["state"].take());
+    visit(&open, &open.poll.chair, 1, "in_person");
+    assert_eq!(states(&open), ["delivered", "waiting"]);
+    visit(&open, &open.poll.chair, 2, "wish_met");
+    assert_eq!((states(&open), list_pending(&open)), ([json!("delivered"), json!("closed")], json!([])));
+    take_back(&open, &open.poll.chair, 1);
+    take_back(&open, &open.poll.chair, 2);
+    assert_eq!(states(&open), ["waiting", "waiting"]);
+    open.poll.wait(server, 30 * DAY);
+    open.poll.comes_to("closed");
+    assert_eq!(states(&open), ["expired", "expired"]);
+}
+
+fn a_vote_changes_neither_the_state_of_a_request_nor_the_doors(server: &Server) {
+    let open = Open::new(server, 2);
+    let (voter, witness) = (of_room(&open, "1-1-101"), open.poll.appoints("teller"));
+    let created = server.post(&own_path(&open.poll), &json!({ "session": open.page(voter).session, "way": "paper" })).ok(201);
+    assert_eq!(list_pending(&open)[0]["with_slip"], true);
+    let look = || (follow(&open, &created), find_door(&open, &open.poll.chair));
+    let before = look();
+    assert_eq!(before.1["requests"][0]["wants"], "paper");
+    open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201);
+    assert_eq!(look(), before);
+}
+
+fn an_owner_who_is_away_leaves_a_number_that_is_kept_until_the_result_is_final(server: &Server) {
+    let mut open = Open::new(server, 2);
+    open.poll.chair = by_day(server, &open.poll.chair);
+    for (way, phone) in [("post", None), ("post", Some("139")), ("post", Some("+861390000")), ("paper", Some(NEW_PHONE))] {
+        assert_eq!(ask(&open, way, phone).problem(422, "field_invalid")["errors"][0]["pointer"], "/phone", "{way} {phone:?}");
+    }
+    let by_post = ask(&open, "post", Some("139 0000 2468")).ok(201);
+    // Whoever asks later for the same flat replaces neither the number nor the way.
+    ask(&open, "proxy", Some("+1 415-555-0100")).ok(201);
+    assert_eq!(follow(&open, &by_post), by_post["request"]);
+    let pending = list_pending(&open)[0].take();
+    assert_eq!(pending["ways"], json!(["post", "proxy"]));
+    let callbacks = json!([{ "way": "post", "phone": NEW_PHONE }, { "way": "proxy", "phone": "+14155550100" }]);
+    assert_eq!(act_on(&open, &pending, "look").ok(200)["callbacks"], callbacks);
+    let log = open.poll.chair.get(&format!("/api/v1/communities/{}/audit?limit=200", open.poll.community));
+    assert!(log.text.contains("looked.callbacks") && !log.text.contains(NEW_PHONE));
+    for last in 0..3 {
+        ask(&open, "post", Some(&format!("1390000000{last}"))).ok(201);
+    }
+    ask(&open, "post", Some("13900000009")).problem(422, "field_invalid");
+    // A visit to the empty flat does not help.
+    visit(&open, &open.poll.chair, 1, "wish_met");
+    assert_eq!(find_door(&open, &open.poll.chair)["requests"][0]["away"], true);
+
+    let by_sms = ask(&open, "sms", Some(PHONE)).ok(201);
+    sends(&open.poll.chair, &open.poll.path, of_room(&open, "1-1-101").number).ok(202);
+    assert_eq!(follow(&open, &by_sms)["state"], "sent");
+    assert!(!server.stolen().unwrap_or_default().contains(NEW_PHONE));
+
+    open.poll.step("cancel", &json!({ "reason": "改期" }));
+    assert_eq!(act_on(&open, &pending, "look").ok(200)["callbacks"], json!([]));
+}
+
+fn only_what_a_poll_allows_is_offered(server: &Server) {
+    let items = json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
+    let poll = Announced::asking(server, &roll(2), &items);
+    let read_offer = || {
+        let public = server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200);
+        [public["takes_requests"] == true, public["slip_by_sms"] == true]
+    };
+    assert_eq!(read_offer(), [false, false]);
+    poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "authority" })).ok(201);
+    assert_eq!(read_offer(), [true, false]);
+    let ask = |way| server.post(&own_path(&poll), &json!({ "unit": flat(), "way": way, "phone": NEW_PHONE }));
+    assert_eq!(ask("sms").problem(422, "field_invalid")["errors"][0]["pointer"], "/way");
+    assert_eq!(ask("proxy").ok(201)["request"]["state"], "waiting");
+}
+
+stories!(
+    a_lost_slip_is_followed_from_the_request_to_the_door,
+    a_visit_meets_a_request_until_it_is_taken_back,
+    a_vote_changes_neither_the_state_of_a_request_nor_the_doors,
+    an_owner_who_is_away_leaves_a_number_that_is_kept_until_the_result_is_final,
+    only_what_a_poll_allows_is_offered
+);
+
+#[test]
+fn the_answer_to_a_request_is_told_by_sms() {
+    let server = Server::of_the_program_with(None, &["--sms-templates", "4"]);
+    let mut open = Open::new(&server, 2);
+    open.poll.chair = by_day(&server, &open.poll.chair);
+    assert_eq!(server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["slip_by_sms"], true);
+    ask(&open, "post", Some(NEW_PHONE)).ok(201);
+    act_on(&open, &list_pending(&open)[0], "done").ok(204);
+    is_told_of(&server, NEW_PHONE, "request_answered");
+    ask(&open, "slip", None).ok(201);
+    replace_slip(&open);
+    is_told_of(&server, PHONE, "request_answered");
+}
