@@ -6,6 +6,7 @@ use utoipa::ToSchema;
 use crate::api::http::enums;
 use crate::api::state::clock::to_rfc3339;
 use crate::api::views::rolls::{Address, Unit};
+use crate::flows::owners::claims::find_due_day;
 use crate::flows::voting::opening::deliveries::{DeliveryRecord, SlipSummary, State as SlipState};
 use crate::flows::voting::opening::voters::VoterFilter;
 use crate::flows::voting::paper::{PaperState, PaperSummary};
@@ -23,6 +24,11 @@ pub(in crate::api) struct Claim {
     state: ClaimStatus,
     unit: Unit,
     basis: Basis,
+    /// Whether it asks for nothing but another phone number.
+    is_phone_change: bool,
+    /// The day by which the claimant was promised an answer. Only a waiting change of number has one.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    due_on: Option<String>,
     #[schema(format = DateTime)]
     created_at: String,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
@@ -40,6 +46,8 @@ pub(in crate::api) struct Claim {
 impl From<claim::Claim> for Claim {
     fn from(row: claim::Claim) -> Self {
         Self {
+            due_on: find_due_day(&row).map(|day| day.to_string()),
+            is_phone_change: row.is_phone_change,
             id: row.id,
             number: row.number,
             state: row.state,

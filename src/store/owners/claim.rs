@@ -2,7 +2,7 @@
 
 use crate::store::base::file::OwnerKind;
 use crate::store::base::prelude::*;
-use crate::store::base::schema::{claims, files};
+use crate::store::base::schema::{claims, filed_claims, files};
 use crate::store::{BATCH_SIZE, Connection, Millis, Result, plus_one, text_enum};
 
 text_enum! {
@@ -33,8 +33,8 @@ text_enum! {
     }
 }
 
-#[derive(Clone, Queryable, Selectable, Insertable)]
-#[diesel(table_name = claims, treat_none_as_default_value = false)]
+#[derive(Clone, Queryable, Selectable)]
+#[diesel(table_name = claims)]
 pub(crate) struct Claim {
     /// UUIDv7.
     pub(crate) id: String,
@@ -43,8 +43,6 @@ pub(crate) struct Claim {
     pub(crate) version: i64,
     /// The claim number. It has 8 characters, and the last one is a check character.
     pub(crate) number: String,
-    /// SHA-256 of the secret that gives access to the claim, hexadecimal.
-    pub(crate) secret_digest: String,
     pub(crate) state: ClaimStatus,
     /// Building (楼栋).
     pub(crate) building: String,
@@ -66,6 +64,31 @@ pub(crate) struct Claim {
     pub(crate) roll_id: Option<String>,
     /// When the personal data will be erased.
     pub(crate) erase_at: Option<Millis>,
+    /// Whether it asks for nothing but another phone number.
+    pub(crate) is_phone_change: bool,
+}
+
+#[derive(Insertable)]
+#[diesel(table_name = filed_claims, treat_none_as_default_value = false)]
+pub(crate) struct NewClaim {
+    pub(crate) id: String,
+    pub(crate) community_id: String,
+    pub(crate) version: i64,
+    pub(crate) number: String,
+    /// SHA-256 of the secret that gives access to the claim, hexadecimal.
+    pub(crate) secret_digest: String,
+    pub(crate) state: ClaimStatus,
+    pub(crate) building: String,
+    pub(crate) stair: String,
+    pub(crate) room: String,
+    pub(crate) basis: Basis,
+    pub(crate) person: Option<String>,
+    pub(crate) created_at: Millis,
+    /// Keyed digest of the claimant's phone.
+    pub(crate) phone_key: Option<String>,
+    /// The right holder who is signed in.
+    pub(crate) holder: Option<String>,
+    pub(crate) is_phone_change: bool,
 }
 
 #[derive(AsChangeset)]
@@ -84,8 +107,8 @@ pub(crate) struct Decision {
 }
 
 /// Inserts a claim. Returns `StoreError::Duplicate` if its number is already taken.
-pub(crate) fn add(conn: &mut Connection, claim: &Claim) -> Result<()> {
-    diesel::insert_into(claims::table).values(claim).execute(conn)?;
+pub(crate) fn add(conn: &mut Connection, claim: &NewClaim) -> Result<()> {
+    diesel::insert_into(filed_claims::table).values(claim).execute(conn)?;
     Ok(())
 }
 
@@ -94,10 +117,59 @@ pub(crate) fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<
     Ok(row.select(Claim::as_select()).first(conn).optional()?)
 }
 
-/// Finds a claim by number and digest of the secret. Both have to match.
-pub(crate) fn by_secret(conn: &mut Connection, number: &str, digest: &str) -> Result<Option<Claim>> {
-    let row = claims::table.filter(claims::number.eq(number)).filter(claims::secret_digest.eq(digest));
-    Ok(row.select(Claim::as_select()).first(conn).optional()?)
+pub(crate) fn by_number(conn: &mut Connection, number: &str) -> Result<Option<Claim>> {
+    Ok(claims::table.filter(claims::number.eq(number)).select(Claim::as_select()).first(conn).optional()?)
+}
+
+pub(crate) fn has_secret(conn: &mut Connection, id: &str, digest: &str) -> Result<bool> {
+    let row = filed_claims::table.find(id).filter(filed_claims::secret_digest.eq(digest));
+    Ok(row.count().get_result::<i64>(conn)? == 1)
+}
+
+/// The right holder who was signed in when the claim was filed, or whom its confirmation is about.
+pub(crate) fn find_holder(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+    let holder: Option<Option<String>> = filed_claims::table.find(id).select(filed_claims::holder).first(conn).optional()?;
+    Ok(holder.flatten())
+}
+
+pub(crate) fn set_holder(conn: &mut Connection, id: &str, holder: &str) -> Result<()> {
+    diesel::update(filed_claims::table.find(id)).set(filed_claims::holder.eq(holder)).execute(conn)?;
+    Ok(())
+}
+
+/// Claims by id, each with its right holder.
+pub(crate) type Holders = Vec<(String, Option<String>)>;
+
+/// The newest claims with this digest of a phone.
+pub(crate) fn list_by_phone(conn: &mut Connection, community: &str, key: &str, limit: i64) -> Result<Holders> {
+    let rows = filed_claims::table.filter(filed_claims::community_id.eq(community)).filter(filed_claims::phone_key.eq(key));
+    Ok(rows.order(filed_claims::created_at.desc()).limit(limit).select((filed_claims::id, filed_claims::holder)).load(conn)?)
+}
+
+/// The newest claims of a right holder.
+pub(crate) fn list_by_holder(conn: &mut Connection, community: &str, holder: &str, limit: i64) -> Result<Holders> {
+    let rows = filed_claims::table.filter(filed_claims::community_id.eq(community)).filter(filed_claims::holder.eq(holder));
+    Ok(rows.order(filed_claims::created_at.desc()).limit(limit).select((filed_claims::id, filed_claims::holder)).load(conn)?)
+}
+
+/// The claims of earlier releases that are not erased yet. Only their sealed part has the phone.
+pub(crate) fn list_without_phone_key(conn: &mut Connection, community: &str) -> Result<Holders> {
+    let rows = filed_claims::table.filter(filed_claims::community_id.eq(community)).filter(filed_claims::phone_key.is_null());
+    Ok(rows.filter(filed_claims::person.is_not_null()).select((filed_claims::id, filed_claims::holder)).load(conn)?)
+}
+
+pub(crate) fn by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Claim>> {
+    let mut rows = Vec::new();
+    for ids in ids.chunks(BATCH_SIZE) {
+        rows.extend(claims::table.filter(claims::id.eq_any(ids)).select(Claim::as_select()).load(conn)?);
+    }
+    Ok(rows)
+}
+
+/// When the oldest undecided change of number arrived.
+pub(crate) fn find_oldest_open_phone_change(conn: &mut Connection, community: &str) -> Result<Option<Millis>> {
+    let rows = claims::table.filter(claims::community_id.eq(community)).filter(claims::state.eq(ClaimStatus::Open));
+    Ok(rows.filter(claims::is_phone_change.eq(true)).select(diesel::dsl::min(claims::created_at)).first(conn)?)
 }
 
 /// Locks a claim until the transaction ends. Returns whether it is undecided.
@@ -114,6 +186,8 @@ pub(crate) fn decide(conn: &mut Connection, id: &str, version: i64, decision: &D
 
 /// Erases the personal data of a claim.
 pub(crate) fn erase(conn: &mut Connection, id: &str) -> Result<()> {
+    let keys = (filed_claims::phone_key.eq(None::<&str>), filed_claims::holder.eq(None::<&str>));
+    diesel::update(filed_claims::table.find(id)).set(keys).execute(conn)?;
     let change = (claims::person.eq(None::<&str>), claims::erase_at.eq(None::<Millis>));
     diesel::update(claims::table.find(id)).set(change).execute(conn)?;
     Ok(())

@@ -1,7 +1,7 @@
 //! Nominations (自荐、推荐).
 
 use crate::store::base::prelude::*;
-use crate::store::base::schema::nominations;
+use crate::store::base::schema::{nominations, polls};
 use crate::store::{Connection, Millis, Result, plus_one, text_enum};
 
 text_enum! {
@@ -53,6 +53,23 @@ pub(crate) fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Optio
 pub(crate) fn by_secret(conn: &mut Connection, number: &str, digest: &str) -> Result<Option<Nomination>> {
     let row = nominations::table.filter(nominations::number.eq(number)).filter(nominations::secret_digest.eq(digest));
     Ok(row.select(Nomination::as_select()).first(conn).optional()?)
+}
+
+pub(crate) fn by_number(conn: &mut Connection, number: &str) -> Result<Option<Nomination>> {
+    Ok(nominations::table.filter(nominations::number.eq(number)).select(Nomination::as_select()).first(conn).optional()?)
+}
+
+/// A right holder's nominations in a community's public polls, newest first, each with its poll's title.
+pub(crate) fn list_public_by_holder(conn: &mut Connection, community: &str, holder: &str) -> Result<Vec<(Nomination, String)>> {
+    let rows = nominations::table.filter(nominations::holder.eq(holder)).order(nominations::id.desc());
+    let rows: Vec<Nomination> = rows.select(Nomination::as_select()).load(conn)?;
+    if rows.is_empty() {
+        return Ok(Vec::new());
+    }
+    let public_polls = polls::table.filter(polls::community_id.eq(community)).filter(polls::public_since.is_not_null());
+    let titles: Vec<(String, String)> = public_polls.select((polls::id, polls::title)).load(conn)?;
+    let add_title = |row: Nomination| titles.iter().find(|(id, _)| *id == row.poll_id).map(|(_, title)| (row, title.clone()));
+    Ok(rows.into_iter().filter_map(add_title).collect())
 }
 
 /// Updates a nomination, unless it was changed since `nomination.version`. Returns whether it was updated.

@@ -17,7 +17,7 @@ use crate::flows::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::flows::owners::rolls::contact::{GivenNumbers, GivenPhones};
 use crate::flows::owners::rolls::{self, Amendment, UnitChange, UnitContent};
 use crate::flows::{CommunityAccess, Context, Fault, FieldFault, Refusal, Result, reactions};
-use crate::store::owners::claim::{Claim, ClaimStatus, Decision};
+use crate::store::owners::claim::{self, Claim, ClaimStatus, Decision};
 use crate::store::voting::poll;
 
 /// Data from the claimant's documents, typed by the staff member who looked at them.
@@ -93,13 +93,14 @@ pub(crate) fn confirm(
     let roll_id = match content {
         Some(content) => {
             let change = UnitChange { unit, new_content: Some(content) };
-            let amendment = Amendment { change, phones: GivenPhones::from([(holder, given)]) };
+            let amendment = Amendment { change, phones: GivenPhones::from([(holder.clone(), given)]) };
             rolls::amend(ctx, access, base, amendment, (cause, &format!("业主登记 {}", claim.number)))?.id
         }
         None => {
             let latest =
                 rolls::lock_latest_version(ctx, access.community())?.filter(|latest| latest.id == base).ok_or(Refusal::Stale)?;
-            phone_changes::save(ctx, access, cause, &[PhoneUpdate { holder, given: Some(given), ..PhoneUpdate::default() }])?;
+            let update = PhoneUpdate { holder: holder.clone(), given: Some(given), ..PhoneUpdate::default() };
+            phone_changes::save(ctx, access, cause, &[update])?;
             latest.id
         }
     };
@@ -117,6 +118,7 @@ pub(crate) fn confirm(
         erase_at: Some(ctx.now.saturating_add(RETENTION_MS)),
     };
     save_decision(ctx, &claim, &decision)?;
+    claim::set_holder(ctx.conn, id, &holder)?;
     let details: [(&str, Value); 3] =
         [("becomes", roll_change.as_str().into()), ("roll", roll_id.into()), ("objections", objection_count.into())];
     audit::record_in_community(ctx, access, Action::ClaimConfirmed, id, &details)?;
@@ -139,7 +141,7 @@ fn raise_objections(ctx: &mut Context<'_>, claim: &Claim, person: &PersonalData,
         );
         let (name, contact) = (person.name.to_string(), person.phone.to_string());
         let statement =
-            Statement { person: Objector { name, room: unit.to_string(), contact, flat: None }, text: Zeroizing::new(text) };
+            Statement { person: Objector { name, room: unit.to_string(), contact, flat: None, sign_in: None }, text: Zeroizing::new(text) };
         reactions::after_late_claim(ctx, &poll.id, statement)?;
         count = count.saturating_add(1);
     }

@@ -2,16 +2,18 @@
 //! group decides on it.
 //!
 //! The public endpoints never read the roll, so neither a response nor its timing can reveal who is on it. A claimant is
-//! identified by the number and secret that they get when filing the claim. Claims are decided manually. A confirmed claim
+//! identified by a code to the phone that they gave, by an owner's pass ([`own`]), or by the secret that filing returns. Claims are decided manually. A confirmed claim
 //! creates a new version of the roll ([`confirm()`]) and never changes an existing one.
 //!
 //! Personal data is sealed, and each access by staff is logged. A withdrawn claim is erased at once. A decided claim is kept for
 //! a year, the period in which an owner can challenge decisions based on this roll in court (建筑物区分所有权司法解释 12).
 
 mod confirm;
+mod own;
 mod review;
 
 pub(crate) use confirm::{DocumentData, RollChange, confirm};
+pub(crate) use own::{OwnClaim, find_by_secret, find_due_day, find_earliest_due_day, issue_pass, list_own, send_code};
 pub(crate) use review::{claimant_name, get_details, get_file, page, reject};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
@@ -27,7 +29,7 @@ use crate::flows::base::{expiry, fields, token};
 use crate::flows::{Context, Error, Refusal, Result, StorageLocation};
 use crate::store::accounts::community;
 use crate::store::base::file::File;
-use crate::store::owners::claim::{self, Basis, Claim, ClaimStatus, Decision};
+use crate::store::owners::claim::{self, Basis, Claim, ClaimStatus, Decision, NewClaim};
 use crate::store::{Millis, StoreError};
 
 /// The column that stores a claimant's sealed personal data.
@@ -52,6 +54,12 @@ pub(crate) struct ClaimInput {
     pub(crate) basis: Basis,
     /// Further remarks.
     pub(crate) note: Option<Zeroizing<String>>,
+    /// Whether the claimant asks for nothing but another phone number.
+    pub(crate) is_phone_change: bool,
+    /// A pass for `phone`. One that has ended, or is for another phone, proves nothing.
+    pub(crate) phone_pass: Option<Zeroizing<String>>,
+    /// The claimant's pass as an owner, which puts the claim into their 我家. One that has ended is ignored.
+    pub(crate) owner_pass: Zeroizing<String>,
 }
 
 /// A claim's personal data, which are stored sealed.
@@ -67,6 +75,9 @@ pub(crate) struct PersonalData {
     /// The reply given to the claimant.
     #[serde(default)]
     pub(crate) answer: Option<Zeroizing<String>>,
+    /// Whether the claimant entered a code that went to `phone`.
+    #[serde(default)]
+    pub(crate) is_phone_proven: bool,
 }
 
 impl PersonalData {
@@ -123,7 +134,9 @@ pub(crate) fn submit(
         (fields::line("name", &input.name, 60).map(Zeroizing::new), fields::phone(&input.phone).map(Zeroizing::new));
     fields::accept_all!(unit, note, name, phone);
     let UnitAddress { building, stair, room } = super::rolls::normalize_address(ctx, community, &unit)?;
-    let person = PersonalData { name, phone, note, answer: None };
+    let is_phone_proven = input.phone_pass.is_some_and(|secret| own::proves_phone(ctx, community, &secret, &phone));
+    let phone_key = own::digest_phone(ctx, community, &phone);
+    let person = PersonalData { name, phone, note, answer: None, is_phone_proven };
     community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
     if !submitter.may_submit(claim::count_open_claims(ctx.conn, community)?, MAX_PENDING_CLAIMS) {
         return Err(Refusal::ClaimsFull.into());
@@ -131,7 +144,7 @@ pub(crate) fn submit(
     let id = ctx.new_id();
     let person = person.seal(ctx, &id)?;
     let credentials = ClaimCredentials { number: Serial::random(ctx.rng), secret: token::generate(ctx.rng) };
-    let row = Claim {
+    let row = NewClaim {
         community_id: community.to_owned(),
         version: 1,
         number: credentials.number.to_string(),
@@ -143,22 +156,14 @@ pub(crate) fn submit(
         basis: input.basis,
         person: Some(person),
         created_at: ctx.now,
-        decided_at: None,
-        reason: None,
-        roll_id: None,
-        erase_at: None,
+        phone_key: Some(phone_key),
+        holder: own::find_pass_owner(ctx, community, &input.owner_pass)?.map(|owner| owner.holder),
+        is_phone_change: input.is_phone_change,
         id,
     };
     claim::add(ctx.conn, &row)?;
     audit::record(ctx, community, None, audit::Action::ClaimMade, &row.id, &[])?;
     Ok(credentials)
-}
-
-/// Returns the claim with this number and secret. A wrong secret gives the same error as an unknown number.
-pub(crate) fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<Claim> {
-    let number = Serial::parse(number).map_err(|_| Refusal::ClaimUnknown)?;
-    let row = claim::by_secret(ctx.conn, &number.to_string(), &token::sha256_hex(secret))?;
-    Ok(row.ok_or(Refusal::ClaimUnknown)?)
 }
 
 /// The claim's personal data (`None` once erased) and its documents.

@@ -2,8 +2,8 @@
 //!
 //! The rules are in [`crate::assembly::nomination`]. This module supplies the facts they need: whether the nominee is on the
 //! published roll, who the nominee is (proved by a code sent to the phone on the roll, or by two staff members who saw a
-//! document), and which offices the nominee holds (found by phone number and by seat). Nominees have no account. Like claimants, they use a
-//! number and a secret to access their submission.
+//! document), and which offices the nominee holds (found by phone number and by seat). Nominees have no account. They reach their
+//! nomination with their pass as an owner, or with its number and secret.
 //!
 //! Every change to a poll's list of candidates locks the poll first, so that the published list is the one that was checked.
 
@@ -12,6 +12,7 @@ mod entry;
 mod nominee;
 mod offices;
 pub(crate) mod order;
+mod own;
 mod publish;
 mod review;
 
@@ -25,6 +26,7 @@ pub(crate) use nominee::{
 };
 pub(crate) use offices::{SeatRemark, is_nominee};
 pub(crate) use order::preview_candidates;
+pub(crate) use own::{ListedNomination, find_own, list_own, submit_own};
 pub(crate) use publish::{
     OrderMethod, differs_from_published, find_published_content, find_published_form, list, publish, published_photo,
 };

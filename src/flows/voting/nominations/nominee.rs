@@ -2,8 +2,10 @@
 //!
 //! Until the nominee has entered a code sent to their phone number on the roll, no response reveals whether they are on the roll.
 
+use zeroize::Zeroizing;
+
 use crate::assembly::nomination::review::Person;
-use crate::assembly::nomination::{Form, Nomination, NominationRefusal, Origin};
+use crate::assembly::nomination::{Nomination, NominationRefusal, Origin};
 use crate::assembly::roll_import::typed;
 use crate::election::serial::Serial;
 use crate::flows::accounts::audit::{self, Action};
@@ -65,31 +67,44 @@ pub(crate) fn self_nominate(
     let community = poll.row.community_id.clone();
     let subject = identity.subject(&poll.row.id);
     let scope = CodeScope { community: &community, purpose: Purpose::SelfNomination, subject: &subject };
-    let (Owner { holder, unit, name, .. }, phone) = match identity.check_code(ctx, scope, (challenge, code))? {
-        Ok((owner, phone)) => (owner, Some(phone)),
-        Err(refusal) => return Ok(Err(refusal)),
-    };
-    let matching_staff = find_staff(ctx, &community, &[RollPerson::new(&holder, &name, phone.clone())])?;
+    match identity.check_code(ctx, scope, (challenge, code))? {
+        Ok((owner, phone)) => Ok(Ok(add_self_nomination(ctx, &poll, &owner, Some(phone), input)?)),
+        Err(refusal) => Ok(Err(refusal)),
+    }
+}
+
+/// Stores the self-nomination of an owner who has entered a code.
+pub(super) fn add_self_nomination(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    Owner { holder, unit, name, .. }: &Owner,
+    phone: Option<Zeroizing<String>>,
+    input: &FormInput,
+) -> Result<NominationCredentials> {
+    let community = &poll.row.community_id;
+    let matching_staff = find_staff(ctx, community, &[RollPerson::new(holder, name, phone.clone())])?;
     let offices: Vec<_> = matching_staff.iter().flat_map(|member| member.offices.iter().copied()).collect();
     let account = matching_staff.into_iter().next().map(|member| member.account);
-    let form = Form { name: name.as_str().to_owned(), unit: super::address_for_form(&unit), ..form };
-    let is_owner_on_roll = is_on_roll(ctx, &poll, &unit, &holder)?;
-    let circumstances = build_circumstances(ctx, &poll, is_owner_on_roll, &offices)?;
+    let form = input.to_form(name, &super::address_for_form(unit), None);
+    let is_owner_on_roll = is_on_roll(ctx, poll, unit, holder)?;
+    let circumstances = build_circumstances(ctx, poll, is_owner_on_roll, &offices)?;
     let involved_staff = account.iter().cloned().map(Person).collect();
     let nomination = Nomination::new(Origin::SelfNominated, involved_staff, form, circumstances).map_err(convert_refusal)?;
     let identity_proof = IdentityProof { by_code: true, by_document: Vec::new() };
     let content = Content { nomination, phone, surname: input.surname_len, identified: identity_proof };
-    let credentials = super::add(ctx, &poll, &holder, account, &content)?;
+    let credentials = super::add(ctx, poll, holder, account, &content)?;
     let details = [("poll", poll.row.id.as_str().into()), ("origin", OriginKind::SelfNominated.as_str().into())];
-    audit::record(ctx, &community, None, Action::NominationMade, &credentials.id, &details)?;
-    Ok(Ok(credentials))
+    audit::record(ctx, community, None, Action::NominationMade, &credentials.id, &details)?;
+    Ok(credentials)
 }
 
-/// Returns the nomination with this number and secret, and its poll. A wrong secret gives the same error as an unknown number.
+/// Returns the nomination with this number, and its poll. `secret` is the nomination's own, or its nominee's pass. A wrong one
+/// gives the same error as an unknown number.
 pub(crate) fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<(StoredNomination, Poll)> {
-    let number = Serial::parse(number).map_err(|_| Refusal::NominationUnknown)?;
-    let row = nomination::by_secret(ctx.conn, &number.to_string(), &token::sha256_hex(secret))?;
-    let row = row.ok_or(Refusal::NominationUnknown)?;
+    let number = Serial::parse(number).map_err(|_| Refusal::NominationUnknown)?.to_string();
+    let Some(row) = nomination::by_secret(ctx.conn, &number, &token::sha256_hex(secret))? else {
+        return super::own::find_by_pass(ctx, &number, secret);
+    };
     let (poll, _) = polls::load_public(ctx, &row.poll_id)?;
     Ok((StoredNomination::open(ctx, row)?, poll))
 }
@@ -128,11 +143,11 @@ pub(crate) fn accept_recommendation(
     input: &FormInput,
 ) -> Result<Result<NominationCredentials, Refusal>> {
     let (mut stored, poll) = lock(ctx, number, secret)?;
-    let mut content = stored.content()?;
+    let content = stored.content()?;
     if stored.row.standing != NominationStatus::AwaitsConsent {
         return Err(Refusal::NominationClosed.into());
     }
-    let previous = content.nomination.form().clone();
+    let previous = content.nomination.form();
     let form = input.to_form(&previous.name, &previous.unit, previous.photo);
     let missing = form.lacks(circumstances_without_offices(ctx, &poll, true)?.today, true);
     if !missing.is_empty() {
@@ -144,9 +159,24 @@ pub(crate) fn accept_recommendation(
     if let Err(refusal) = codes::check_sent_to(ctx, scope, phone.as_deref().map(String::as_str), (challenge, code))? {
         return Ok(Err(refusal));
     }
-    let matching_staff = find_staff(ctx, &community, &[RollPerson::new(&stored.row.holder, &previous.name, phone.clone())])?;
+    Ok(Ok(save_consent(ctx, &poll, &mut stored, phone, input)?))
+}
+
+/// Stores the consent of a nominee who has entered a code. The secret is replaced, because staff have seen it.
+pub(super) fn save_consent(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    stored: &mut StoredNomination,
+    phone: Option<Zeroizing<String>>,
+    input: &FormInput,
+) -> Result<NominationCredentials> {
+    let mut content = stored.content()?;
+    let previous = content.nomination.form();
+    let form = input.to_form(&previous.name, &previous.unit, previous.photo);
+    let nominee = RollPerson::new(&stored.row.holder, &previous.name, phone.clone());
+    let matching_staff = find_staff(ctx, &poll.row.community_id, &[nominee])?;
     let offices: Vec<_> = matching_staff.iter().flat_map(|member| member.offices.iter().copied()).collect();
-    let circumstances = build_circumstances(ctx, &poll, true, &offices)?;
+    let circumstances = build_circumstances(ctx, poll, true, &offices)?;
     content.nomination = content.nomination.consent(form, circumstances).map_err(convert_refusal)?;
     content.identified.by_code = true;
     (content.phone, content.surname) = (phone, input.surname_len);
@@ -157,8 +187,8 @@ pub(crate) fn accept_recommendation(
     };
     stored.row.secret_digest = token::sha256_hex(&credentials.secret);
     stored.save_content(ctx, content)?;
-    record_audit(ctx, &poll, &stored, Action::NominationChanged)?;
-    Ok(Ok(credentials))
+    record_audit(ctx, poll, stored, Action::NominationChanged)?;
+    Ok(credentials)
 }
 
 /// Changes the form. The review then starts again.

@@ -1,10 +1,13 @@
-/** Forms on a phone that throws the page away: what was written is still there, and its secret can be kept without files or a clipboard. */
+/** Forms on a phone that throws the page away: what was written is still there, and nobody has to keep a secret. */
 import type { Browser, BrowserContext } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Schema } from '../../src/base/asked.ts';
+import { sitDown } from './desk.ts';
+import { askForCode, fillFlat, findCodeField, proveOwner } from './identity.ts';
 import { Program } from './program.ts';
-import { axeViolations, launch, open, tooSmall } from './site.ts';
+import { axeViolations, launch, open, shoot, tooSmall } from './site.ts';
 import { FORM, OWNERS, Stage } from './stage.ts';
-import { addressLoaded, likeWeChat, readCode } from './voter.ts';
+import { addressLoaded, likeWeChat } from './voter.ts';
 
 let browser: Browser;
 let program: Program;
@@ -24,52 +27,74 @@ afterAll(async () => {
 const visit = (part: string, before?: (context: BrowserContext) => Promise<void>): ReturnType<typeof open> =>
   open(browser, `${program.url}${stage.page}${part}`, SMALL, before);
 
-it('a registration outlives the page, and its secret is kept as a picture', async () => {
+it('a registration outlives the page, and a link of an earlier release still opens one', async () => {
   const { page, context } = await visit('#/claims', likeWeChat);
-  await page.getByLabel('楼栋').fill('3');
-  await page.getByLabel('房号').fill('501');
-  await page.reload();
-  expect(await page.getByLabel('房号').inputValue()).toBe('501');
   await page.getByLabel('您的姓名').fill('吴新来');
+  await fillFlat(page, { building: '3', room: '501' });
+  await page.reload();
+  expect(await page.getByLabel('您的姓名').inputValue()).toBe('吴新来');
   await page.getByLabel('手机号').fill('13904317788');
   await page.getByText('购房合同').click();
+  const answer = page.waitForResponse('**/claims');
   await page.click('button[type=submit]');
-  await page.waitForSelector('text=请保存下面的编号和口令');
-  const secret = await page.locator('.facts code').innerText();
-  // A look at the camera, and the page begins anew: number and secret are still there.
+  const { number, secret } = (await (await answer).json()) as Schema<'ClaimMade'>;
+  await page.waitForSelector('text=等待核对');
+  // A look at the camera, and the page begins anew: it still takes the photos.
   await page.reload();
-  await page.waitForSelector('text=请保存下面的编号和口令');
-  expect(await page.locator('.facts code').innerText()).toBe(secret);
-  expect(await page.innerText('main')).toContain('请截屏');
-  const link = await readCode(page, page.locator('img.kept'));
-  expect(decodeURIComponent(link)).toContain(`.${secret}`);
-  await page.getByText('复制链接').click();
-  await page.waitForSelector('text=已复制');
-  expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
+  await page.waitForSelector('text=还没有照片');
+  expect(await page.content()).not.toContain(secret);
   await context.close();
 
-  // The picture's code opens it on another phone; there the address has no secret either.
-  const other = await open(browser, link, SMALL, likeWeChat);
+  const other = await visit(`#/claims/${number}.${secret}`, likeWeChat);
   await other.page.waitForSelector('text=等待核对');
   expect(await addressLoaded(other.page)).not.toContain(secret);
   expect(other.page.url()).not.toContain(secret);
-  // Whoever has nothing to look for any more finds the way out.
-  await other.page.getByText('再登记一个').click();
-  await other.page.getByLabel('房号').waitFor();
+  await other.page.getByText('再办一件').click();
+  await other.page.getByLabel('您的姓名').waitFor();
   await other.context.close();
 });
 
-it('a nomination of more than ten minutes: the code comes after the form, and the form stays when the page is loaded again', async () => {
+it('an owner whose number is gone goes from the code screen to 换手机号, and the staff confirm it with one button', async () => {
+  const [room, name] = OWNERS[1];
+  const { page, context } = await open(browser, `${program.url}/e/${stage.community}#/me`, SMALL);
+  await askForCode(page, { unit: { building: '3', stair: '2', room }, name });
+  await page.getByRole('link', { name: '换手机号' }).click();
+  await page.getByLabel('新手机号').fill('139 0431 2468');
+  expect(await page.innerText('main')).toContain(name);
+  await page.getByLabel('拍房产证').setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer: await page.screenshot() });
+  await page.getByText('房产证已拍').waitFor();
+  expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
+  await shoot(page, 'phone-change');
+  await page.getByRole('button', { name: '给新号码发验证码' }).click();
+  await findCodeField(page).fill(await program.code('13904312468'));
+  await shoot(page, 'phone-change-code');
+  await page.getByRole('button', { name: '提交', exact: true }).click();
+  await page.waitForSelector('text=照片 1');
+  expect(await page.innerText('main')).toMatch(/\d+月\d+日前答复/);
+  expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
+  await shoot(page, 'phone-change-made');
+
+  const { items } = await stage.chair.ok<{ items: Schema<'Claim'>[] }>('GET', `/api/v1/communities/${stage.community}/claims`);
+  const desk = await sitDown(browser, program, stage.chair, `/c/${stage.community}/claims?claim=${items.find((claim) => claim.is_phone_change)?.number}`);
+  await desk.page.getByRole('button', { name: '打开这份登记' }).click();
+  await desk.page.getByText('这个号码收到过验证码').waitFor();
+  await shoot(desk.page, 'phone-change-desk');
+  const confirmed = desk.page.waitForResponse('**/confirm');
+  await desk.page.getByRole('button', { name: '换成新号码' }).click();
+  expect((await confirmed).status()).toBe(200);
+  await desk.close();
+  await page.reload();
+  await page.getByText('您的手机号登记好了').waitFor();
+  await context.close();
+});
+
+it('a nomination’s form and its last step stay when the page is loaded again', async () => {
   await stage.waitFor('roll');
   await stage.step('open-nomination', {});
   const { page, context } = await visit('#/nominate');
   const [room, name, phone] = OWNERS[0];
-  await page.clock.install();
-  await page.reload();
-  await page.getByLabel('您的姓名').fill(name);
-  await page.getByLabel('楼栋').fill('3');
-  await page.getByLabel('单元').fill('2');
-  await page.getByLabel('房号').fill(room);
+  await page.getByRole('button', { name: '我要报名' }).click();
+  await proveOwner(page, program, { unit: { building: '3', stair: '2', room }, name, phone });
   await page.getByText('女', { exact: true }).click();
   await page.getByLabel('出生年份').fill('1958');
   await page.getByLabel('出生月份').fill('5');
@@ -79,24 +104,8 @@ it('a nomination of more than ten minutes: the code comes after the form, and th
   await page.getByLabel('当选后想做什么').fill(FORM['plans'] as string);
   for (const no of await page.getByText('否', { exact: true }).all()) await no.click();
   for (const tick of await page.locator('input[type=checkbox]').all()) await tick.check();
-  const code = page.getByLabel('短信里的六位数字');
-  expect(await code.count()).toBe(0);
   await page.click('button[type=submit]');
-  await code.waitFor();
-  const first = await program.code(phone);
-  // A look at the messages, and the page begins anew at the same step.
-  await page.reload();
-  await code.waitFor();
-  await program.wait(11 * 60);
-  await page.clock.fastForward('11:00');
-  await code.fill(first);
-  await page.click('button[type=submit]');
-  await page.locator('.field.wrong', { hasText: '已经失效' }).waitFor();
-  expect(await code.inputValue()).toBe('');
-  await page.getByText('再发一次').click();
-  await code.fill(await program.code(phone, 1));
-  await page.click('button[type=submit]');
-  await page.waitForSelector('text=第 3 步');
+  await page.waitForSelector('text=最后一步');
   await page.reload();
   await page.getByText('以后再传照片').click();
   await page.waitForSelector('text=报名已经收到');

@@ -1,6 +1,7 @@
 /** The public page in a real browser, on top of the real program, from the publication of the roll to the announcement. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { fillFlat, findCodeField, proveOwner } from './identity.ts';
 import { Program, type Person } from './program.ts';
 import { LAPTOP, PHONE, Reader, text } from './reader.ts';
 import { inSight } from './sight.ts';
@@ -170,20 +171,15 @@ async function picture(page: Page): Promise<Buffer> {
   return Buffer.from(address.slice(address.indexOf(',') + 1), 'base64');
 }
 
-it('takes a registration with a photo, and it can be found again and taken back', async () => {
-  let link = '';
-  await visit('#/claims', PHONE, async (page, context) => {
-    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-    await page.getByLabel('楼栋').fill('3');
-    await page.getByLabel('房号').fill('501');
+it('takes a registration with a photo, and a code to its phone finds it again', async () => {
+  await visit('#/claims', PHONE, async (page) => {
+    await fillFlat(page, { building: '3', room: '501' });
     await page.getByLabel('您的姓名').fill('吴新来');
     await page.getByLabel('手机号').fill('139 0431 7788');
     await page.getByText('购房合同').click();
     await page.click('button[type=submit]');
-    await page.waitForSelector('text=请保存下面的编号和口令');
-    await page.getByText('复制链接').click();
-    await page.waitForSelector('text=已复制');
-    link = await page.evaluate(() => navigator.clipboard.readText());
+    await page.waitForSelector('text=还没有照片');
+    expect(await text(page)).not.toMatch(/口令|[\w-]{43}/);
     // A phone opens the camera at its back; a file can be chosen too.
     expect(await cameras(page)).toEqual([['environment', 'image/*'], [null, 'image/*,application/pdf']]);
     await page.locator('input[type=file]').first().setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer: await picture(page) });
@@ -191,51 +187,40 @@ it('takes a registration with a photo, and it can be found again and taken back'
     expect(await axeViolations(page)).toEqual([]);
     await shoot(page, 'claim-made');
   });
-  expect(link).toContain('#/claims/');
-  await visit(link.slice(link.indexOf('#')), PHONE, async (page) => {
+  await visit('#/claims', PHONE, async (page) => {
+    await page.getByText('办过了，查看结果').click();
+    await page.getByLabel('办理时填的手机号').fill('13904317788');
+    await page.getByRole('button', { name: '发验证码' }).click();
+    await findCodeField(page).fill(await program.code('13904317788'));
+    await page.getByRole('button', { name: '下一步' }).click();
     await page.waitForSelector('text=等待核对');
-    // The secret does not stay in the address bar.
-    expect(page.url().endsWith('#/claims')).toBe(true);
     await page.getByText('撤回登记').click();
     await page.getByText('立即删除').click();
     await page.waitForSelector('text=已经撤回');
   });
 });
 
-it('lets an owner stand: form, code, photo, and only then the receipt', async () => {
+it('lets an owner stand: code, form, photo, and only then the receipt', async () => {
   await stage.waitFor('roll');
   await stage.step('open-nomination', {});
   await sound(['', '#/nominate', '#/calendar'], 'nominating');
   await visit('', PHONE, async (page) => void (await page.getByText(/^到 .*\d+月\d+日.*24:00/).first().waitFor()));
   const [room, name, phone] = OWNERS[0];
   await visit('#/nominate', PHONE, async (page) => {
-    await page.getByLabel('您的姓名').fill(name);
-    await page.getByLabel('楼栋').fill('3');
-    await page.getByLabel('单元').fill('2');
-    await page.getByLabel('房号').fill(room);
+    await page.getByRole('button', { name: '我要报名' }).click();
+    await proveOwner(page, program, { unit: { building: '3', stair: '2', room }, name, phone });
     await fillForm(page);
     await page.getByLabel('出生年份').fill('2015');
     await page.getByLabel('职业或专长').fill(String(FORM['occupation']));
     expect(await axeViolations(page)).toEqual([]);
-    await page.click('button[type=submit]');
-    await page.waitForSelector('text=第 2 步，共 3 步');
-    await page.getByLabel('短信里的六位数字').fill(await program.code(phone));
-    expect(await axeViolations(page)).toEqual([]);
-    await shoot(page, 'nominate-code');
-    await page.click('button[type=submit]');
-    // Not of age: the field says so, what was written is still there, and the code still works.
+    await shoot(page, 'nominate-form');
+    const handIn = page.getByRole('button', { name: `以${name}的名义报名` });
+    await handIn.click();
+    // Not of age: the field says so, and what was written is still there.
     await page.waitForSelector('text=未满十八周岁');
     await page.getByLabel('出生年份').fill('1958');
-    await page.click('button[type=submit]');
-    // So does what is wrong with the flat as a whole, which has no field of its own.
-    const errors = [{ pointer: '/unit', code: 'not_on_roll', detail: '这一户没有这个人' }];
-    const refusal = { status: 422, contentType: 'application/problem+json', json: { status: 422, code: 'field_invalid', title: '有的地方填得不对', errors } };
-    await page.route('**/nominations', (route) => route.fulfill(refusal), { times: 1 });
-    await page.getByRole('button', { name: '提交报名' }).click();
-    await page.waitForSelector('.field.wrong:has-text("这一户没有这个人")');
-    await page.click('button[type=submit]');
-    await page.getByRole('button', { name: '提交报名' }).click();
-    await page.waitForSelector('text=第 3 步，共 3 步');
+    await handIn.click();
+    await page.waitForSelector('text=最后一步');
     expect(await text(page)).not.toMatch(/已经收到|口令/);
     await shoot(page, 'nominate-photo');
     // Here the one that looks at whoever holds the phone.
@@ -268,20 +253,18 @@ it('lets whoever was recommended agree, change the form, and withdraw', async ()
   const made = await (stage.members[0] as Person).ok('POST', `${stage.path}/nominations`, { body: entry });
   const handed = `#/nominate/${made.number}.${made.secret}`;
   await visit(handed, PHONE, async (page) => {
-    await page.waitForSelector('text=等您同意');
+    await page.waitForSelector('text=有人推荐您');
     // The secret does not stay in the address bar.
     expect(page.url().endsWith('#/nominate')).toBe(true);
     expect(await axeViolations(page)).toEqual([]);
     await shoot(page, 'recommended');
+    await page.getByRole('button', { name: '我同意，去填表' }).click();
+    await proveOwner(page, program, { unit: entry.unit, name, phone });
     await fillForm(page);
-    await page.getByText('发验证码').click();
-    await page.getByLabel('短信里的六位数字').fill(await program.code(phone));
-    await page.getByText('同意并提交').click();
+    await page.getByRole('button', { name: `以${name}的名义报名` }).click();
     await page.getByText('以后再传照片').click();
     await page.waitForSelector('text=正在审查');
-    // Another secret opens it from now on, and it is told.
-    expect(await text(page)).toContain('请保存下面的编号和口令');
-    expect(await text(page)).not.toContain(made.secret);
+    expect(await text(page)).not.toMatch(/口令|[\w-]{43}/);
     expect(await axeViolations(page)).toEqual([]);
     await shoot(page, 'consented');
 

@@ -99,6 +99,8 @@ const SEE: &[&str] = &["chair", "member", "supervisor"];
 const REVIEW: &[&str] = &["chair", "member"];
 
 pub(super) const TABLE: &[Known] = &[
+    Known { method: "GET", path: "/api/v1/public/polls/{poll}/nominations/own", who: Anybody, body: none, done: 401 },
+    Known { method: "POST", path: "/api/v1/public/polls/{poll}/nominations/own", who: Anybody, body: |_| form(), done: 401 },
     Known {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/nominations",

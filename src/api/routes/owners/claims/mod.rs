@@ -1,5 +1,6 @@
-//! Registration of owners (业主登记): for claimants ([`public`]) and for the preparatory group ([`review`]).
+//! Registration of owners (业主登记): for claimants ([`public`], [`own`]) and for the preparatory group ([`review`]).
 
+mod own;
 mod public;
 mod review;
 
@@ -11,6 +12,7 @@ use crate::store::base::file::{File, StoredMediaType};
 
 pub(in crate::api::routes) fn routes(router: &mut Router) {
     public::routes(router);
+    own::routes(router);
     review::routes(router);
 }
 

@@ -9,6 +9,7 @@ use crate::api::http::reply;
 use crate::api::routes::owners::claims::StoredFile;
 use crate::api::state::limits::Submission;
 use crate::api::state::uploads::Uploader;
+use crate::api::views::claims::to_claimed_unit;
 use crate::api::views::rolls::Unit;
 use crate::api::{Answer, Body, Call, CommunityPath, PathParams, Router, add_routes, to_rfc3339};
 use crate::flows::base::fields;
@@ -50,6 +51,11 @@ struct NewClaim {
     /// Further remarks.
     #[schema(value_type = Option<String>, max_length = 500)]
     note: Option<Zeroizing<String>>,
+    /// Whether the claimant is on the roll and asks for nothing but `phone` as their number. The staff answer within three days.
+    is_phone_change: Option<bool>,
+    /// The pass from `…/claims/pass`. If it is valid for `phone`, the staff see that the claimant has this phone.
+    #[schema(value_type = Option<String>)]
+    phone_pass: Option<Zeroizing<String>>,
 }
 
 /// Number and secret of a new claim. They cannot be shown again.
@@ -69,6 +75,12 @@ struct CreatedClaim {
 struct ClaimState {
     number: String,
     state: ClaimStatus,
+    unit: Unit,
+    /// Whether it asks for nothing but another phone number.
+    is_phone_change: bool,
+    /// The day by which the staff answer. Only a waiting change of number has one.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    due_on: Option<String>,
     #[schema(format = DateTime)]
     created_at: String,
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
@@ -88,16 +100,27 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Register as an owner.
 ///
-/// Owners use this if they are missing from the roll or wrongly listed. The reply does not reveal who is on the roll.
+/// Owners use this if they are missing from the roll or wrongly listed, or have another phone number. The reply does not reveal
+/// who is on the roll. With an owner's pass in the header `Yepiao-Secret`, the claim is listed in that owner's 我家.
 #[utoipa::path(post, path = "/api/v1/public/communities/{community}/claims",
     tag = "claims", operation_id = "submit", security(()), params(CommunityPath), request_body = NewClaim,
     responses((status = 201, description = "Number and secret", body = CreatedClaim)))]
 async fn submit_claim(call: Call, path: PathParams<CommunityPath>, body: Body<NewClaim>) -> Answer {
     call.check_attempt_limit()?;
     let submitter = call.count_submission(Submission::Claim);
+    let owner_pass = call.secret();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
-        let NewClaim { unit, name, phone, basis, note } = body.read()?;
-        let input = ClaimInput { unit: unit.into(), name, phone, basis: fields::parse_enum("basis", &basis)?, note };
+        let NewClaim { unit, name, phone, basis, note, is_phone_change, phone_pass } = body.read()?;
+        let input = ClaimInput {
+            unit: unit.into(),
+            name,
+            phone,
+            basis: fields::parse_enum("basis", &basis)?,
+            note,
+            is_phone_change: is_phone_change.unwrap_or_default(),
+            phone_pass,
+            owner_pass: owner_pass.clone(),
+        };
         let created_claim = claims::submit(ctx, &path.community, input, submitter)?;
         Ok(Ok(reply::json(201, &CreatedClaim { number: created_claim.number.grouped(), secret: created_claim.secret })?))
     })
@@ -107,7 +130,7 @@ async fn submit_claim(call: Call, path: PathParams<CommunityPath>, body: Body<Ne
 /// Get the state of a claim.
 #[utoipa::path(get, path = "/api/v1/public/claims/{number}",
     tag = "claims", operation_id = "state", security(()),
-    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret")),
+    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, a pass for its phone, or its owner's pass")),
     responses((status = 200, description = "The claim's state", body = ClaimState)))]
 async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answer {
     call.check_attempt_limit()?;
@@ -116,7 +139,10 @@ async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answ
         let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
         let (person, files) = claims::load_private_data(ctx, &claim)?;
         let state = ClaimState {
+            due_on: claims::find_due_day(&claim).map(|day| day.to_string()),
+            unit: to_claimed_unit(&claim),
             number: claim.number,
+            is_phone_change: claim.is_phone_change,
             state: claim.state,
             created_at: to_rfc3339(claim.created_at),
             decided_at: claim.decided_at.map(to_rfc3339),
@@ -135,7 +161,7 @@ async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answ
 /// Location and camera data are removed from photos.
 #[utoipa::path(post, path = "/api/v1/public/claims/{number}/files",
     tag = "claims", operation_id = "attach", security(()),
-    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret")),
+    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, a pass for its phone, or its owner's pass")),
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The file"),
     responses((status = 201, description = "The stored file", body = StoredFile)))]
 async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Payload) -> Answer {
@@ -155,7 +181,7 @@ async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Pay
 /// Remove a photo or document from an undecided claim.
 #[utoipa::path(delete, path = "/api/v1/public/claims/{number}/files/{file}",
     tag = "claims", operation_id = "detach", security(()),
-    params(ClaimFilePath, ("Yepiao-Secret" = String, Header, description = "The claim's secret")),
+    params(ClaimFilePath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, a pass for its phone, or its owner's pass")),
     responses((status = 204, description = "Deleted")))]
 async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
     call.check_attempt_limit()?;
@@ -173,7 +199,7 @@ async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
 /// Its personal data are erased at once.
 #[utoipa::path(delete, path = "/api/v1/public/claims/{number}",
     tag = "claims", operation_id = "withdraw", security(()),
-    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret")),
+    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, a pass for its phone, or its owner's pass")),
     responses((status = 204, description = "Withdrawn")))]
 async fn withdraw_claim(call: Call, path: PathParams<ClaimNumberPath>) -> Answer {
     call.check_attempt_limit()?;

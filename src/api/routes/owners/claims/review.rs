@@ -70,6 +70,8 @@ struct ClaimDetails {
     on_roll: Option<Vec<RollHolder>>,
     /// Whether one of them has the claimant's name, in any script and case.
     is_name_on_roll: bool,
+    /// Whether the claimant entered a code that went to the phone they gave. That says nothing about who they are.
+    is_phone_proven: bool,
     /// The unit's area on the roll, in 0.01 m².
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     area_centi_m2: Option<u64>,
@@ -272,6 +274,7 @@ fn show_claim(call: Call, path: PathParams<ClaimPath>) -> PendingAnswer {
             details.person.as_ref().is_some_and(|person| name::find(&typed::name(&person.name), &names).is_some());
         let view = ClaimDetails {
             is_name_on_roll,
+            is_phone_proven: details.person.as_ref().is_some_and(|person| person.is_phone_proven),
             claim: details.claim.into(),
             claimant: details.person.map(|person| Claimant {
                 name: person.name,

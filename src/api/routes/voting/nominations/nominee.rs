@@ -126,6 +126,8 @@ pub(super) fn routes(router: &mut Router) {
         request_code,
         request_code_again,
         nominate_oneself,
+        submit_own_nomination,
+        show_own_nomination,
         show_nomination,
         update_nomination,
         upload_photo,
@@ -135,7 +137,7 @@ pub(super) fn routes(router: &mut Router) {
     );
 }
 
-fn nominee_reply(stored: StoredNomination, poll: &Poll) -> Result<Reply> {
+fn nominee_reply(status: u16, stored: StoredNomination, poll: &Poll) -> Result<Reply> {
     let nomination = stored.content.as_ref().map(|content| &content.nomination);
     let rejected_nomination = nomination.filter(|_| stored.row.standing == NominationStatus::Rejected);
     let view = OwnNomination {
@@ -149,7 +151,7 @@ fn nominee_reply(stored: StoredNomination, poll: &Poll) -> Result<Reply> {
         number: stored.row.number,
         standing: stored.row.standing,
     };
-    Ok(reply::with_version(reply::json(200, &view)?, stored.row.version))
+    Ok(reply::with_version(reply::json(status, &view)?, stored.row.version))
 }
 
 /// Request an SMS code for a self-nomination.
@@ -203,17 +205,49 @@ async fn nominate_oneself(call: Call, path: PathParams<PublicPollPath>, body: Bo
     .await
 }
 
+/// Stand as a candidate, with an owner's pass.
+///
+/// If somebody has recommended the owner, this is their consent. The pass must come from a code to the owner's own phone.
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/nominations/own",
+    tag = "nominations", security(()),
+    params(PublicPollPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")), request_body = NominationForm,
+    responses((status = 201, description = "The nomination", body = OwnNomination, headers(("ETag" = String)))))]
+async fn submit_own_nomination(call: Call, path: PathParams<PublicPollPath>, body: Body<NominationForm>) -> Answer {
+    call.check_attempt_limit()?;
+    let secret = call.secret();
+    let response = call.write_anonymous_value(move |ctx| {
+        let (stored, poll) = nominations::submit_own(ctx, &path.poll, &secret, &body.read()?.into())?;
+        nominee_reply(201, stored, &poll)
+    });
+    call.to_response(Ok(response.await?))
+}
+
+/// Get one's newest nomination in a poll, with an owner's pass.
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/nominations/own",
+    tag = "nominations", security(()),
+    params(PublicPollPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass; a remembered one will do")),
+    responses((status = 200, description = "The nomination", body = OwnNomination, headers(("ETag" = String)))))]
+async fn show_own_nomination(call: Call, path: PathParams<PublicPollPath>) -> Answer {
+    call.check_attempt_limit()?;
+    let secret = call.secret();
+    let response = call.query_anonymous_value(move |ctx| {
+        let (stored, poll) = nominations::find_own(ctx, &path.poll, &secret)?;
+        nominee_reply(200, stored, &poll)
+    });
+    call.to_response(Ok(response.await?))
+}
+
 /// Get the state of a nomination, as the nominee.
 #[utoipa::path(get, path = "/api/v1/public/nominations/{number}",
     tag = "nominations", operation_id = "show", security(()),
-    params(NumberPath, ("Yepiao-Secret" = String, Header, description = "The nomination's secret")),
+    params(NumberPath, ("Yepiao-Secret" = String, Header, description = "The nomination's secret, or its nominee's pass")),
     responses((status = 200, description = "The nomination", body = OwnNomination, headers(("ETag" = String)))))]
 async fn show_nomination(call: Call, path: PathParams<NumberPath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
     let response = call.query_anonymous_value(move |ctx| {
         let (stored, poll) = nominations::find_by_secret(ctx, &path.number, &secret)?;
-        nominee_reply(stored, &poll)
+        nominee_reply(200, stored, &poll)
     });
     call.to_response(Ok(response.await?))
 }
@@ -224,7 +258,7 @@ async fn show_nomination(call: Call, path: PathParams<NumberPath>) -> Answer {
 /// to be published again for a full publication period.
 #[utoipa::path(put, path = "/api/v1/public/nominations/{number}",
     tag = "nominations", operation_id = "amend", security(()),
-    params(NumberPath, ("Yepiao-Secret" = String, Header, description = "The nomination's secret"),
+    params(NumberPath, ("Yepiao-Secret" = String, Header, description = "The nomination's secret, or its nominee's pass"),
         ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
     request_body = NominationForm,
     responses((status = 200, description = "Changed", body = OwnNomination, headers(("ETag" = String)))))]
@@ -235,7 +269,7 @@ async fn update_nomination(call: Call, path: PathParams<NumberPath>, body: Body<
         nominations::find_by_secret(ctx, &path.number, &secret)?;
         let (version, form) = (version?, body.read()?.into());
         let (stored, poll) = nominations::update_form(ctx, (&path.number, &secret), version, &form)?;
-        nominee_reply(stored, &poll)
+        nominee_reply(200, stored, &poll)
     });
     call.to_response(Ok(response.await?))
 }
@@ -246,7 +280,7 @@ async fn update_nomination(call: Call, path: PathParams<NumberPath>, body: Body<
 /// form.
 #[utoipa::path(post, path = "/api/v1/public/nominations/{number}/photo",
     tag = "nominations", operation_id = "photo", security(()),
-    params(NumberPath, ("Yepiao-Secret" = String, Header, description = "The nomination's secret")),
+    params(NumberPath, ("Yepiao-Secret" = String, Header, description = "The nomination's secret, or its nominee's pass")),
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The photo"),
     responses((status = 200, description = "Changed", body = OwnNomination, headers(("ETag" = String)))))]
 async fn upload_photo(call: Call, path: PathParams<NumberPath>, payload: Payload) -> Answer {
@@ -257,7 +291,7 @@ async fn upload_photo(call: Call, path: PathParams<NumberPath>, payload: Payload
     let upload = call.receive_upload(payload, Kind::Nomination, Uploader::Visitor).await?;
     let response = call.write_anonymous_value(move |ctx| {
         let (stored, poll) = nominations::upload_photo(ctx, &path.number, &secret, &upload)?;
-        nominee_reply(stored, &poll)
+        nominee_reply(200, stored, &poll)
     });
     call.to_response(Ok(response.await?))
 }
@@ -267,7 +301,7 @@ async fn upload_photo(call: Call, path: PathParams<NumberPath>, payload: Payload
 /// If it was never published, its personal data are erased at once. After the announcement the name stays on the ballot.
 #[utoipa::path(post, path = "/api/v1/public/nominations/{number}/withdraw",
     tag = "nominations", operation_id = "withdraw", security(()),
-    params(NumberPath, ("Yepiao-Secret" = String, Header, description = "The nomination's secret")),
+    params(NumberPath, ("Yepiao-Secret" = String, Header, description = "The nomination's secret, or its nominee's pass")),
     responses((status = 204, description = "Withdrawn")))]
 async fn withdraw_nomination(call: Call, path: PathParams<NumberPath>) -> Answer {
     call.check_attempt_limit()?;

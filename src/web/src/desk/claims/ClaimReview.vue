@@ -2,7 +2,7 @@
 /** One claim beside what the roll says, its papers, and the decision. */
 import { computed, onMounted, ref, useTemplateRef } from 'vue';
 import { ask } from '../../base/asked.ts';
-import { area, groupedSerial, room } from '../../base/figures.ts';
+import { area, dayNamed, groupedSerial, room } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { BASES, REASONS } from '../../public/claims/words.ts';
@@ -36,6 +36,9 @@ onMounted(() => heading.value?.focus());
 
 <template>
   <h1 ref="heading" tabindex="-1">{{ say(room(flatOf(claim))) }} <small>{{ groupedSerial(claim.number) }} · {{ say(moment(claim.created_at)) }}</small></h1>
+  <p v-if="claim.is_phone_change">
+    <span class="tag warn">{{ say(T.phoneChange) }}</span>{{ ' ' }}<template v-if="claim.due_on">{{ say(T.promised) }}{{ say(dayNamed(claim.due_on)) }}</template>
+  </p>
   <AskedPart v-slot="{ value: { value: looked, version } }" :asked="asked">
     <div class="review">
       <section class="card">
@@ -69,7 +72,11 @@ onMounted(() => heading.value?.focus());
             </tr>
             <tr v-if="looked.claimant">
               <th scope="row">{{ say(T.phone) }}</th>
-              <td><a :href="`tel:${looked.claimant.phone}`">{{ looked.claimant.phone }}</a></td>
+              <td>
+                <a :href="`tel:${looked.claimant.phone}`">{{ looked.claimant.phone }}</a><br />
+                <small v-if="looked.is_phone_proven">✓ {{ say(T.phoneProven) }}</small>
+                <small v-else-if="claim.is_phone_change">{{ say(T.phoneUnproven) }}</small>
+              </td>
               <td><RouterLink v-if="looked.on_roll" :to="linkToFlat(community, flatOf(claim))">{{ say(T.flat) }}</RouterLink></td>
             </tr>
             <tr>

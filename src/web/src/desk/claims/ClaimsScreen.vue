@@ -101,7 +101,7 @@ const position = computed(() => said(`第 ${at.value + 1} 份，共 ${open.value
                 <tr v-for="own in rows" :key="own.id">
                   <td><RouterLink :to="linkToClaim(community, own)" @click="looking = true">{{ say(room(flatOf(own))) }}</RouterLink></td>
                   <td>{{ say(moment(own.created_at)) }}</td>
-                  <td>{{ say(BASES[own.basis] ?? T.basis) }}</td>
+                  <td>{{ say(own.is_phone_change ? T.phoneChange : (BASES[own.basis] ?? T.basis)) }}</td>
                   <td><span class="tag" :class="{ warn: own.state === 'open', good: own.state === 'confirmed' }">{{ say(STATES[own.state]) }}</span></td>
                   <td>{{ groupedSerial(own.number) }}</td>
                 </tr>

@@ -61,6 +61,16 @@ function choose(decision: Decision): void {
 }
 useKeys(Object.fromEntries([...CONFIRMATIONS, ...REJECTIONS].map((own) => [own.key, () => choose(own)])));
 onMounted(() => fields.value && lead());
+// An owner on the roll who asks only for another number takes one button. It gets no focus, so that a second Enter confirms nothing unseen.
+const [PHONE_ONLY] = CONFIRMATIONS;
+onMounted(() => {
+  if (fields.value || !looked.claim.is_phone_change || !PHONE_ONLY || !possible(PHONE_ONLY)) return;
+  Object.assign(fields, { value: PHONE_ONLY.value, answer: PHONE_ONLY.answer.zh });
+});
+const sendLabel = computed(() => {
+  if (rejects.value) return D.sendReject;
+  return looked.claim.is_phone_change && fields.value === 'contact' ? D.sendPhoneChange : D.sendConfirm;
+});
 
 const place = usePlace();
 const consequences = computed(() => {
@@ -144,7 +154,7 @@ const decide = (): Promise<void> =>
       <PhoneChangeNote v-if="!rejects" />
       <div class="kept">
         <FormProblem :problem="problem" />
-        <button type="submit" class="button" :class="rejects ? 'danger' : 'main'" :disabled="sending">{{ say(rejects ? D.sendReject : D.sendConfirm) }}</button>
+        <button type="submit" class="button" :class="rejects ? 'danger' : 'main'" :disabled="sending">{{ say(sendLabel) }}</button>
       </div>
     </template>
   </form>

@@ -72,7 +72,7 @@ export const REJECTIONS: readonly Decision[] = [
     answer: said('您已经登记过，请看前一份的结果。', 'You registered before; look at the answer to that.'),
   },
   {
-    // Tells whoever holds the claim's secret that the name is on the roll.
+    // Tells whoever filed the claim that the name is on the roll.
     value: 'nothing_to_change',
     key: '0',
     name: said('名册已经是对的（先确认是本人）', 'The roll is right (make sure it is the owner)'),

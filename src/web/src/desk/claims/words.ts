@@ -21,6 +21,10 @@ export const T = {
   filed: said('登记时间', 'Filed'),
   state: said('情况', 'State'),
   number: said('登记号', 'Number'),
+  phoneChange: said('换手机号', 'New number'),
+  promised: said('答应业主的答复期限：', 'Answer promised by '),
+  phoneProven: said('这个号码收到过验证码', 'a code to this number was entered'),
+  phoneUnproven: said('这个号码没有验证过，请打一下', 'not proven by a code; call it'),
   list: said('全部登记', 'All claims'),
   next: said('下一份', 'Next'),
   previous: said('上一份', 'Previous'),
@@ -75,6 +79,7 @@ export const D = {
   areaBasis: said('面积从哪里来？', 'Where does the area come from?'),
   answer: said('给业主的答复', 'Answer to the owner (in Chinese)'),
   sendConfirm: said('确认，看下一份', 'Confirm, then the next one'),
+  sendPhoneChange: said('换成新号码，看下一份', 'Change the number, then the next one'),
   sendReject: said('不通过，看下一份', 'Reject, then the next one'),
   final: said('按了以后不能撤回。', 'This cannot be taken back.'),
   phoneUse: said(

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** After a nomination was recorded: its number, what comes next, and a note for the nominee, whose secret is shown this once. */
+/** After a nomination was recorded: its number, what comes next, and a note for the nominee, whose QR code is shown this once. */
 import { computed, ref, shallowRef } from 'vue';
 import { asRefused } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -54,10 +54,7 @@ const print = (): void => window.print();
         <QrCode :text="link" :label="say(T.note)" />
         <div>
           <p>{{ say(asks ? T.noteAsk : T.noteWhy) }}</p>
-          <p
-            >{{ say(T.noteNumber) }}{{ say(COLON) }}<strong>{{ made.number }}</strong><br />{{ say(T.noteSecret) }}{{ say(COLON)
-            }}<code>{{ made.secret }}</code></p
-          >
+          <p>{{ say(T.noteNumber) }}{{ say(COLON) }}<strong>{{ made.number }}</strong></p>
         </div>
       </div>
     </section>

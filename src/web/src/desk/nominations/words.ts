@@ -114,8 +114,8 @@ export const T = {
 
   consent: said('1 本人同意', '1 Consent'),
   consentHow: said(
-    '别人推荐的，要本人同意。本人可以凭编号和口令在公开页上同意，也可以在纸上签字，由您录入。',
-    'A recommended person has to agree: on the public page with number and secret, or by signing the paper form, which you then enter.',
+    '别人推荐的，要本人同意。本人可以在公开页或“我家”里收验证码同意，也可以在纸上签字，由您录入。',
+    'A recommended person has to agree: on the public page or in My home, with a code, or by signing the paper form, which you then enter.',
   ),
   consentPaper: said('录入本人签字的报名表', 'Enter the form that the nominee signed'),
   consentSave: said('记下：本人同意，我看过证件', 'Record the consent; I saw the document'),

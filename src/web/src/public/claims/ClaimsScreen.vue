@@ -1,26 +1,11 @@
 <script setup lang="ts">
-/** 业主登记: somebody who is not on the roll, or not rightly, says so; and sees what became of it. */
-import { say } from '../../base/lang.ts';
-import KeptDoor from '../parts/KeptDoor.vue';
-import { linkTo } from '../place.ts';
-import { now, type Poll } from '../poll.ts';
-import { has, takesObjections } from '../states.ts';
-import ClaimForm from './ClaimForm.vue';
-import OwnClaim from './OwnClaim.vue';
-import { W } from './words.ts';
+/** 业主登记 under a poll's address, which printed notices and kept links name. It is the screen of the estate's page. */
+import type { Poll } from '../poll.ts';
+import RegisterPart from './RegisterPart.vue';
 
-const { poll, more } = defineProps<{ poll: Poll; more: string }>();
+defineProps<{ poll: Poll; more: string }>();
 </script>
 
 <template>
-  <KeptDoor part="claims" :more="more" :taken="W.taken" :mine="W.mine">
-    <template #form="{ done }">
-      <ClaimForm v-if="has(poll, 'claims', now)" :poll="poll" @made="done" />
-      <div v-else class="card">
-        <p>{{ say(W.over) }}</p>
-        <a v-if="takesObjections(poll, now)" class="button" :href="linkTo('objections', 'roll')">{{ say(W.object) }}</a>
-      </div>
-    </template>
-    <template #own="{ kept, over, leave }"><OwnClaim :kept="kept" @gone="over" @again="leave" /></template>
-  </KeptDoor>
+  <RegisterPart :community="poll.community" part="claims" :subpath="more" :has-estate-page="!poll.rehearsal" />
 </template>

@@ -1,64 +1,82 @@
 <script setup lang="ts">
-/** One's own registration: its papers, and what became of it. */
-import { ref } from 'vue';
+/** One's own registration or change of number: what became of it, and its papers. The slot stands below the state. */
+import { computed, ref } from 'vue';
 import { said } from '../../audit/said.ts';
-import { json } from '../../base/api.ts';
-import { say } from '../../base/lang.ts';
-import { ask, type Schema } from '../../base/asked.ts';
-import { moment, size } from '../../base/figures.ts';
-import AskedPart from '../../base/parts/AskedPart.vue';
+import { fetchJson } from '../../base/api.ts';
+import { ask } from '../../base/asked.ts';
+import { groupedSerial, moment, room, size } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
+import { toAddress } from '../../base/identity/identity.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import { isToldBySms } from '../../base/sms-promise.ts';
 import { dropSecondTap } from '../../vote/taps.ts';
 import { withSecret, type Kept } from '../parts/kept.ts';
 import { prepared } from '../parts/photo.ts';
 import PhotoPick from '../parts/PhotoPick.vue';
-import { BASES, CLAIM_STATES, REASONS, W } from './words.ts';
+import './claims.css';
+import { attachFile } from './claims.ts';
+import FocusedHeading from './FocusedHeading.vue';
+import { toThing } from './thing.ts';
+import { REASONS, W } from './words.ts';
 
-const { kept } = defineProps<{ kept: Kept }>();
-const emit = defineEmits<{ gone: []; again: [] }>();
+const { kept } = defineProps<{
+  kept: Kept;
+  /** Where a code finds it again. Without it, the reader knows the way. */
+  findLink?: string | undefined;
+}>();
+defineEmits<{ again: [] }>();
 const headers = withSecret(kept);
-const of = `claims/${encodeURIComponent(kept.number)}`;
-const asked = ask(() => json<Schema<'ClaimState'>>(of, { headers }));
+const route = `claims/${encodeURIComponent(kept.number)}` as const;
+const asked = ask(() => fetchJson(route, { headers, fresh: true }));
 const { sending, problem, send } = useForm();
 const sure = ref(false);
-const gone = ref(false);
+const isWithdrawn = ref(false);
+const isGone = computed(() => isWithdrawn.value || asked.value?.state === 'withdrawn');
+const thing = computed(() => asked.value && toThing(asked.value));
+const heading = computed(() => {
+  if (!asked.value || !thing.value) return W.findHeading;
+  if (asked.value.state !== 'open') return thing.value.title;
+  return asked.value.is_phone_change ? W.phoneTaken : W.taken;
+});
 
 const add = (file: File): Promise<void> =>
   send(async () => {
-    await json<Schema<'KeptFile'>>(`${of}/files`, { file: await prepared(file), headers, patience: 120_000 });
+    await attachFile(kept, await prepared(file));
     await asked.again();
   });
 const remove = (id: string): Promise<void> =>
   send(async () => {
-    await json(`${of}/files/${encodeURIComponent(id)}`, { method: 'DELETE', headers });
+    await fetchJson(`${route}/files/${encodeURIComponent(id)}`, { method: 'DELETE', headers });
     await asked.again();
   });
 const withdraw = (): Promise<void> =>
   send(async () => {
-    await json(of, { method: 'DELETE', headers });
-    gone.value = true;
-    emit('gone');
+    await fetchJson(route, { method: 'DELETE', headers });
+    isWithdrawn.value = true;
   });
 </script>
 
 <template>
-  <div v-if="gone" class="card" role="status">
-    <p>{{ say(W.withdrawn) }}</p>
-    <button type="button" class="button" @click="$emit('again')">{{ say(W.another) }}</button>
-  </div>
+  <FocusedHeading v-if="isGone">{{ say(W.withdrawn) }}</FocusedHeading>
   <template v-else>
+    <FocusedHeading v-if="asked.value || asked.problem">{{ say(heading) }}</FocusedHeading>
     <AskedPart v-slot="{ value }" :asked="asked">
-      <section class="card" aria-labelledby="claim">
-        <h2 id="claim">{{ kept.number }}</h2>
-        <p>{{ say(W.state) }}：<b>{{ say(CLAIM_STATES[value.state] ?? said(value.state, value.state)) }}</b></p>
-        <p v-if="value.reason">{{ say(REASONS[value.reason] ?? BASES[value.reason] ?? said(value.reason, value.reason)) }}</p>
-        <p v-if="value.answer">{{ say(W.answer) }}：<span class="text" lang="zh-CN">{{ value.answer }}</span></p>
-        <p class="small soft">{{ say(W.registered) }} {{ say(moment(value.created_at)) }}</p>
+      <section v-if="thing?.tag" class="card">
+        <p><b>{{ say(room(toAddress(value.unit))) }}</b> <span class="tag" :class="thing.tag.tone">{{ say(thing.tag.words) }}</span></p>
+        <p v-if="value.due_on || value.state === 'confirmed'"><b>{{ thing.lines.map(say).join(' ') }}</b></p>
+        <p v-if="value.reason">{{ say(REASONS[value.reason] ?? said(value.reason, value.reason)) }}</p>
+        <p v-if="value.answer">{{ say(W.answer) }}{{ say(said('：', ': ')) }}<span class="text" lang="zh-CN">{{ value.answer }}</span></p>
+        <p v-if="value.state === 'open' && value.files.length === 0" class="panel warn small">{{ say(W.lacksPhotos) }}</p>
+        <p v-if="value.state === 'open' && isToldBySms('claim')" class="small">{{ say(W.toldBySms) }}</p>
+        <p v-if="value.is_phone_change && value.state !== 'rejected'" class="small">{{ say(W.phoneUse) }}</p>
+        <p class="small soft">{{ say(W.registered) }} {{ say(moment(value.created_at)) }} · {{ groupedSerial(value.number) }}</p>
       </section>
+      <slot />
       <section v-if="value.state === 'open'" class="card" aria-labelledby="papers" @click.capture="dropSecondTap">
         <h2 id="papers">{{ say(W.files) }}</h2>
-        <p>{{ say(W.filesHint) }}</p>
+        <p class="small">{{ say(value.is_phone_change ? W.phoneFilesHint : W.filesHint) }}</p>
         <ul v-if="value.files.length > 0" class="cards">
           <li v-for="(file, index) in value.files" :key="file.id">
             {{ say(file.media === 'application/pdf' ? W.paper : W.photo) }} {{ index + 1 }} · {{ size(file.bytes) }}
@@ -70,8 +88,12 @@ const withdraw = (): Promise<void> =>
         <button v-if="!sure" type="button" class="quiet" @click="sure = true">{{ say(W.withdraw) }}</button>
         <button v-else type="button" class="button danger" :disabled="sending" @click="withdraw">{{ say(W.withdrawSure) }}</button>
       </section>
+      <p v-if="findLink && value.state === 'open'" class="small">{{ say(W.later) }}</p>
     </AskedPart>
-    <!-- Also where the service knows nothing of it any more. -->
-    <button type="button" class="quiet" @click="$emit('again')">{{ say(W.another) }}</button>
   </template>
+  <!-- Also where the service knows nothing of it any more. -->
+  <p class="claim-links small">
+    <button type="button" class="quiet" @click="$emit('again')">{{ say(W.another) }}</button>
+    <a v-if="findLink" :href="findLink">{{ say(W.mine) }}</a>
+  </p>
 </template>

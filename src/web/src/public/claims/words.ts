@@ -1,4 +1,5 @@
 /** What is said about registrations. */
+import type { ClaimState } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
 
 export const W = {
@@ -6,12 +7,26 @@ export const W = {
     '名册上没有您，或者姓名、面积写错了，在这里登记。工作人员核对证明以后改名册。',
     'If you are not on the roll, or your name or area is wrong, register here. The staff check your papers and put the roll right.',
   ),
-  over: said('会议已经公告，名册不再改。发现名册有错，请提出异议。', 'The meeting is announced and the roll stands. Whoever finds a mistake can object.'),
-  object: said('提出异议', 'Object'),
+  title: said('业主登记', 'Register as an owner'),
+  heading: said('名册上没有您？', 'Not on the roll?'),
+  correctHeading: said('哪里写错了？', 'What is wrong?'),
+  phoneTitle: said('换手机号', 'Change my number'),
+  onlyPhone: said('只是换手机号', 'Only my number is new'),
+  findHeading: said('查看办理结果', 'See the answer'),
+  findPhone: said('办理时填的手机号', 'The phone that you gave'),
+  findNoCode: said('收不到验证码，可以向业委会、筹备组或居委会问结果。', 'If no code comes, ask the owners’ committee, the preparatory group or the residents’ committee.'),
+  findNone: said('这个手机号没有办过，或者已经撤回。', 'Nothing was handed in with this number, or it was taken back.'),
+  later: said('以后看结果：回到这一页，点“办过了，查看结果”，用您填的手机收验证码。', 'To see the answer later, come back to this page and get a code at the phone that you gave.'),
+  toldBySms: said('核对以后，会发短信告诉您。', 'You are told by SMS once it is checked.'),
+  lacksPhotos: said('还没有照片。没有证明，工作人员没法核对。', 'There is no photo yet. Without your papers the staff cannot check it.'),
+  phoneFilesHint: said('请拍房产证和身份证。照片加密保存，只有工作人员核对时看。', 'Photograph the title deed and your ID card. They are kept encrypted and seen only by those who check them.'),
+  phoneTaken: said('换号申请已经收到', 'Your new number is received'),
+  phoneUse: said('通过以后，调查、记名表决和“我家”都用新号码。', 'Once it is accepted, surveys, signed votes and My home use the new number.'),
+  correctNote: said('哪里不对，应该是什么', 'What is wrong, and what is right'),
   name: said('您的姓名', 'Your name'),
   nameHint: said('和房产证上一样', 'As on the deed'),
   phone: said('手机号', 'Mobile phone'),
-  phoneHint: said('加密保存，只用来联系您', 'Kept encrypted, used only to reach you'),
+  phoneHint: said('查看结果用它收验证码；通过以后写进名册', 'A code to it shows you the answer; once accepted, it goes on the roll'),
   basis: said('您有哪种证明', 'What shows that the flat is yours'),
   note: said('还要说明的（可以不填）', 'Anything else (optional)'),
   noteHint: said('例如：名册上的面积应为 89.56', 'e.g. the area should be 89.56'),
@@ -21,15 +36,13 @@ export const W = {
   files: said('证明的照片', 'Photos of your papers'),
   filesHint: said('请拍下证明的内容页，看得清字就行，最多六张。照片加密保存，只有工作人员核对时看。', 'Photograph the page that says it; the writing has to be legible. Six at most. They are kept encrypted and seen only by those who check them.'),
   remove: said('删除', 'Remove'),
-  looked: said('查看登记', 'Look at a registration'),
-  mine: said('我登记过，查看结果', 'I have registered: what became of it?'),
-  state: said('现在', 'Now'),
+  mine: said('办过了，查看结果', 'Done before: see the answer'),
   answer: said('工作人员的答复', 'Answer of the staff'),
   registered: said('登记于', 'Registered'),
   withdraw: said('撤回登记', 'Take the registration back'),
   withdrawSure: said('撤回以后，您填的内容和照片立即删除。确定撤回', 'What you told and the photos are erased at once. Take it back'),
   withdrawn: said('已经撤回，内容已删除。', 'It was taken back, and everything erased.'),
-  another: said('再登记一个', 'Register another'),
+  another: said('再办一件', 'Hand in another'),
   photo: said('照片', 'Photo'),
   paper: said('文件', 'Paper'),
 } satisfies Record<string, Said>;
@@ -43,9 +56,9 @@ export const BASES: Readonly<Record<string, Said>> = {
   handover: said('已交房、还没办证', 'handed over, not yet registered'),
 };
 
-export const CLAIM_STATES: Readonly<Record<string, Said>> = {
+export const CLAIM_STATES: Readonly<Record<ClaimState, Said>> = {
   open: said('等待核对', 'waiting to be checked'),
-  confirmed: said('已核对，名册会改正', 'confirmed: the roll will be put right'),
+  confirmed: said('已通过', 'accepted'),
   rejected: said('没有通过', 'not accepted'),
   withdrawn: said('已撤回', 'taken back'),
 };

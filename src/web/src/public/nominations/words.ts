@@ -3,21 +3,22 @@ import { said, type Said } from '../../audit/said.ts';
 
 export const W = {
   intro: said(
-    '填好报名表后，要用名册上登记的手机收一条验证码。名册上没有您的手机号，请带身份证找工作人员报名。',
-    'After the form, a code goes to the phone that the roll has for you. If it has none, take your ID card to the staff instead.',
+    '先确认是您本人，再填报名表、传照片。报过名或被人推荐的，也从这里查看。名册上没有您的手机号，可以带身份证找工作人员报名。',
+    'Confirm that it is you, then fill in the form and add a photo. If you stand already or were recommended, go this way too. If the roll has no phone for you, you can take your ID card to the staff.',
   ),
-  recommended: said('有人推荐您当候选人。同意的话，请填报名表，再收一条短信验证码。', 'Somebody recommended you. If you agree, fill in the form; then a code is sent to you.'),
-  toCode: said('下一步：发验证码', 'Next: send me a code'),
-  prove: said('确认是您本人', 'Show that it is you'),
-  previous: said('上一步', 'Back'),
+  recommended: said('有人推荐您当候选人。同意的话，请填报名表；不同意，不用填。', 'Somebody recommended you. If you agree, fill in the form; if not, do nothing.'),
+  begin: said('我要报名', 'Put myself forward'),
+  answer: said('我同意，去填表', 'I agree: to the form'),
+  again: said('重新报名', 'Stand again'),
+  manage: said('修改或退出', 'Change or withdraw'),
+  notMe: said('换人', 'Not me'),
+  toldBySms: said('审查以后，会发短信告诉您。', 'You are told by SMS after the review.'),
+  later: said('以后在“我家”或这一页看结果。', 'See the outcome later in My home, or on this page.'),
+  lastStep: said('最后一步：照片', 'Last step: a photo'),
   finish: said('完成报名', 'Finish'),
   photoLater: said('以后再传照片', 'Add the photo later'),
   closed: said('现在不能报名。', 'Nominations are not taken now.'),
-  mine: said('我报过名，或被人推荐', 'I have a nomination already'),
-  name: said('您的姓名', 'Your name'),
-  nameHint: said('和名册上一样', 'As on the roll'),
-  outage: said('请过一会儿再试，或者带身份证找工作人员办理。', 'Try again later, or take your ID card to the staff.'),
-  codeSent: said('验证码已发到名册上您登记的手机。没有登记过手机的，收不到，请带身份证找工作人员报名。', 'A code went to the phone that the roll has for you. If it has none, no code comes: take your ID card to the staff.'),
+  mine: said('查看我的报名', 'See my nomination'),
   form: said('报名表', 'The form'),
   publicNote: said('审查通过以后公开：姓名、照片、楼栋（有同名候选人时，加上单元或房号）、年龄段、政治面貌、职业、简历、想法。其他内容只给审查的人看。', 'After the review these become public: name, photo, building (with stair or flat if a candidate has the same name), age band, political status, occupation, résumé and plans. Everything else is seen only by those who review.'),
   sex: said('性别', 'Sex'),
@@ -37,15 +38,12 @@ export const W = {
   no: said('否', 'no'),
   pledge: said('我承诺：以上内容属实；当选后遵守法律和管理规约，公正办事，不谋私利。', 'I pledge: what I told is true; if elected, I keep to law and rules, act fairly and seek no advantage.'),
   consent: said('我同意公开上面写明要公开的内容。（《个人信息保护法》第二十五条）', 'I agree to the publication of what is named above. (Personal Information Protection Law, article 25)'),
-  send: said('提交报名', 'Hand in'),
   change: said('保存修改', 'Save the changes'),
-  agree: said('同意并提交', 'Agree and hand in'),
   sending: said('正在提交…', 'Sending…'),
   taken: said('报名已经收到', 'Your nomination is received'),
   photo: said('照片', 'Photo'),
   photoHint: said('请拍一张正面、光线好的半身照，会印在选票上。', 'A clear picture of your face and shoulders, in good light. It is printed on the ballot.'),
   photoThere: said('照片已经收到', 'The photo is there'),
-  standing: said('现在', 'Now'),
   reasons: said('没有通过的原因', 'Why it was not accepted'),
   stays: said('公告以后退出的，名字仍在选票上，公告栏会说明。', 'Whoever withdraws after the announcement stays on the ballot by name; the notice board says so.'),
   edit: said('修改报名表', 'Change the form'),
@@ -55,6 +53,9 @@ export const W = {
   withdrawn: said('已经退出。', 'You have withdrawn.'),
   other: said('返回报名', 'Back'),
 } satisfies Record<string, Said>;
+
+/** The button that hands the form in names who acts, because a family shares a phone. */
+export const handInAs = (name: string): Said => said(`以${name}的名义报名`, `Stand as ${name}`);
 
 export const STATEMENTS = {
   serves_property_company: said('您在本小区的物业企业任职吗？', 'Do you work for the property company?'),

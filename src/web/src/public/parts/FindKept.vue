@@ -1,14 +1,18 @@
 <script setup lang="ts">
-/** Asks for the number and the secret of a registration or nomination. */
+/** For somebody who kept the number and secret of a registration or nomination, which earlier releases handed out. */
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import type { Kept } from './kept.ts';
+import FoldPart from '../../base/parts/FoldPart.vue';
 import TextField from '../../base/parts/TextField.vue';
 
 const emit = defineEmits<{ found: [Kept] }>();
 const [number, secret] = [ref(''), ref('')];
+/** The fields are there once somebody asks for them. */
+const isLooking = ref(false);
 const W = {
+  title: said('我存着以前的编号', 'I kept a number earlier'),
   number: said('编号', 'Number'),
   secret: said('口令', 'Secret'),
   hint: said('在您保存的文件里；有链接的话，打开链接就行', 'In the file that you kept; if you have the link, simply open it'),
@@ -18,9 +22,12 @@ const submit = (): void => emit('found', { number: number.value.trim().toUpperCa
 </script>
 
 <template>
-  <form @submit.prevent="submit">
-    <TextField v-model="number" :label="say(W.number)" :most="12" />
-    <TextField v-model="secret" :label="say(W.secret)" :hint="say(W.hint)" :most="200" />
-    <button type="submit" class="button">{{ say(W.open) }}</button>
-  </form>
+  <FoldPart :title="say(W.title)" @toggle="isLooking = true">
+    <!-- It can stand inside another form, so it is none itself. -->
+    <div v-if="isLooking" @keydown.enter.prevent="submit">
+      <TextField v-model="number" :label="say(W.number)" :most="12" optional />
+      <TextField v-model="secret" :label="say(W.secret)" :hint="say(W.hint)" :most="200" optional />
+      <button type="button" class="button" @click="submit">{{ say(W.open) }}</button>
+    </div>
+  </FoldPart>
 </template>

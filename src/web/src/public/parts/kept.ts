@@ -1,7 +1,9 @@
 /**
- * What opens a registration or a nomination again: its number and its secret. As a link it stands behind `#`, which never goes to the
+ * What opens a registration or a nomination: its number, and its secret or a pass. As a link it stands behind `#`, which never goes to the
  * service, and is taken out of the address bar as soon as the page has read it.
  */
+import { computed, reactive, type WritableComputedRef } from 'vue';
+import { keepDraft } from '../../base/draft.ts';
 import { linkTo } from '../place.ts';
 
 export interface Kept {
@@ -9,15 +11,23 @@ export interface Kept {
   readonly secret: string;
 }
 
-export const linkOf = (part: string, { number, secret }: Kept): string =>
-  `${location.origin}${location.pathname}${linkTo(part, `${number}.${secret}`)}`;
-
 /** From the address, and out of it. */
-export function takeKept(part: string, more: string): Kept | undefined {
+function takeKept(part: string, more: string): Kept | undefined {
   const at = more.indexOf('.');
   if (at <= 0) return undefined;
   history.replaceState(null, '', `${location.pathname}${linkTo(part)}`);
   return { number: more.slice(0, at), secret: more.slice(at + 1) };
+}
+
+/** What this tab has opened, by a link or by handing it in. It outlives a reload, because a phone may throw the page away for its camera. */
+export function useKept(part: string, more = ''): WritableComputedRef<Kept | undefined> {
+  const tab = reactive({ number: '', secret: '' });
+  keepDraft(`${part}.own`, tab);
+  Object.assign(tab, takeKept(part, more));
+  return computed({
+    get: () => (tab.secret ? { ...tab } : undefined),
+    set: (kept) => void Object.assign(tab, kept ?? { number: '', secret: '' }),
+  });
 }
 
 export const withSecret = ({ secret }: Kept): Readonly<Record<string, string>> => ({ 'Yepiao-Secret': secret });

@@ -1,0 +1,154 @@
+<script setup lang="ts">
+/** The request for another number. A code to that number catches a slip of the finger; the photos show whose it is. */
+import { Camera, Check } from 'lucide';
+import { reactive, ref, shallowReactive } from 'vue';
+import { said } from '../../audit/said.ts';
+import { Refused } from '../../base/api.ts';
+import { keepDraft } from '../../base/draft.ts';
+import { room } from '../../base/figures.ts';
+import { useForm, type Form } from '../../base/form.ts';
+import FlatField from '../../base/identity/FlatField.vue';
+import { findFlatComplaint, loadIdentity, saveIdentity, type IdentityProof } from '../../base/identity/identity.ts';
+import IdentityForm from '../../base/identity/IdentityForm.vue';
+import { useSession } from '../../base/identity/session.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import TextField from '../../base/parts/TextField.vue';
+import { isToldBySms } from '../../base/sms-promise.ts';
+import '../../public/claims/claims.css';
+import { attachFile, cleanPhone, fileClaim, requestCode, requestPass } from '../../public/claims/claims.ts';
+import { W } from '../../public/claims/words.ts';
+import type { Kept } from '../../public/parts/kept.ts';
+import { prepared } from '../../public/parts/photo.ts';
+import { linkTo } from '../../public/place.ts';
+import type { Estate } from '../estate.ts';
+import RunningVoteNote from './RunningVoteNote.vue';
+
+const { estate } = defineProps<{ estate: Estate }>();
+const emit = defineEmits<{ made: [Kept] }>();
+
+const T = {
+  heading: said('旧号码不用了？', 'Has your number changed?'),
+  change: said('修改', 'Change'),
+  name: said('业主姓名', 'Owner’s name'),
+  phone: said('新手机号', 'New mobile number'),
+  photos: said('拍两张照片', 'Take two photos'),
+  checkedBy: said('工作人员核对，', 'The staff check it and answer '),
+  due: said('三天内', 'within three days'),
+  bySms: said('短信答复。', ', by SMS.'),
+  onPage: said('答复，在这里查看。', '; see the answer here.'),
+  sendCode: said('给新号码发验证码', 'Send a code to the new number'),
+  submit: said('提交', 'Hand in'),
+  noCode: said('收不到？不填验证码也能提交，由工作人员核对号码。', 'No code? You can hand it in without one, and the staff check the number.'),
+  withoutCode: said('不用验证码，直接提交', 'Hand in without a code'),
+};
+const PAPERS = [
+  { kind: 'deed', missing: said('拍房产证', 'Title deed'), taken: said('房产证已拍', 'Deed added') },
+  { kind: 'card', missing: said('拍身份证', 'ID card'), taken: said('身份证已拍', 'ID card added') },
+];
+
+const known = loadIdentity(estate.id);
+const [unit, name] = [ref(known.unit), ref(known.name)];
+const isEditing = ref(!known.name || !known.unit.room);
+const fields = reactive({ phone: '' });
+const forget = keepDraft('phone', fields);
+const session = useSession(estate.id);
+void session.findOwner().then((owner) => {
+  if (owner && !name.value && !unit.value.room) [unit.value, name.value, isEditing.value] = [owner.unit, owner.name, false];
+});
+
+const photos = shallowReactive(new Map<string, File>());
+function pick(kind: string, event: Event): void {
+  const [file] = (event.target as HTMLInputElement).files ?? [];
+  if (file) photos.set(kind, file);
+}
+
+const hasNoCode = ref(false);
+async function sendCode(_: unknown, key: Form['key']): Promise<{ challenge: string }> {
+  saveIdentity(estate.id, { unit: unit.value, name: name.value.trim() });
+  try {
+    return await requestCode(estate.id, fields.phone, key);
+  } catch (reason) {
+    hasNoCode.value = reason instanceof Refused && [409, 429].includes(reason.status);
+    throw reason;
+  }
+}
+
+/** A code works once, and the claim can still be refused for its flat or name. */
+let proven: { phone: string; secret: string } | undefined;
+
+async function file(key: Form['key']): Promise<void> {
+  const phone = cleanPhone(fields.phone);
+  const phonePass = proven?.phone === phone ? proven.secret : null;
+  const body = { unit: unit.value, name: name.value.trim(), phone, basis: 'certificate', is_phone_change: true, phone_pass: phonePass };
+  const kept = await fileClaim(estate.id, body, key, session.owner?.name === body.name).catch((reason: unknown) => {
+    isEditing.value ||= reason instanceof Refused && reason.fields.length > 0;
+    throw reason;
+  });
+  // The next screen lists the photos that arrived, and takes more.
+  for (const photo of photos.values()) await attachFile(kept, await prepared(photo)).catch(() => undefined);
+  forget();
+  emit('made', kept);
+}
+
+async function submit({ challenge, code }: IdentityProof, key: Form['key']): Promise<void> {
+  const phone = cleanPhone(fields.phone);
+  if (proven?.phone !== phone) {
+    const { secret } = await requestPass(estate.id, { phone, challenge, code }, key);
+    proven = { phone, secret };
+  }
+  await file(key);
+}
+
+const { sending, problem, key, send } = useForm();
+const fileWithoutCode = (): Promise<void> => send(() => file(key));
+</script>
+
+<template>
+  <IdentityForm
+    draft="phone.code"
+    is-phone-only
+    :community="estate.id"
+    :title="W.phoneTitle"
+    :heading="T.heading"
+    :send-label="say(T.sendCode)"
+    :label="say(T.submit)"
+    :phone="fields.phone"
+    :send-code="sendCode"
+    :submit="submit"
+  >
+    <template #default="{ wrong }">
+      <template v-if="isEditing">
+        <FlatField v-model="unit" :community="estate.id" :wrong="findFlatComplaint(wrong)" />
+        <TextField v-model="name" :label="say(T.name)" :most="60" autocomplete="name" :wrong="wrong['name']" />
+      </template>
+      <p v-else class="row small claimant">
+        <b class="grow">{{ say(room(unit)) }}&emsp;<span lang="zh-CN">{{ name }}</span></b>
+        <button type="button" class="quiet" @click="isEditing = true">{{ say(T.change) }}</button>
+      </p>
+      <TextField v-model="fields.phone" :label="say(T.phone)" :most="20" type="tel" inputmode="tel" autocomplete="tel" :wrong="wrong['phone']" />
+      <fieldset class="photo-slots">
+        <legend>{{ say(T.photos) }}</legend>
+        <div class="pair">
+          <label v-for="{ kind, missing, taken } in PAPERS" :key="kind" :class="{ 'is-taken': photos.has(kind) }">
+            <input class="unseen" type="file" accept="image/*" @change="pick(kind, $event)" />
+            <AppIcon :icon="photos.has(kind) ? Check : Camera" />{{ say(photos.has(kind) ? taken : missing) }}
+          </label>
+        </div>
+      </fieldset>
+      <p class="small">{{ say(T.checkedBy) }}<b>{{ say(T.due) }}</b>{{ say(isToldBySms('claim') ? T.bySms : T.onPage) }}</p>
+      <RunningVoteNote :estate="estate" />
+      <p class="claim-links small"><a :href="linkTo('register', 'find')">{{ say(W.mine) }}</a></p>
+      <template v-if="hasNoCode">
+        <button type="button" class="button" :disabled="sending" @click="fileWithoutCode">{{ say(T.withoutCode) }}</button>
+        <FormProblem :problem="problem" />
+      </template>
+    </template>
+    <template #no-code>
+      <p class="small">{{ say(T.noCode) }}</p>
+      <button type="button" class="button" :disabled="sending" @click="fileWithoutCode">{{ say(T.withoutCode) }}</button>
+      <FormProblem :problem="problem" />
+    </template>
+  </IdentityForm>
+</template>

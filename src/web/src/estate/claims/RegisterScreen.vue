@@ -1,0 +1,11 @@
+<script setup lang="ts">
+/** 业主登记, which is always open. */
+import RegisterPart from '../../public/claims/RegisterPart.vue';
+import type { Estate } from '../estate.ts';
+
+defineProps<{ estate: Estate; subpath: string }>();
+</script>
+
+<template>
+  <RegisterPart :community="estate.id" part="register" :subpath="subpath" has-estate-page />
+</template>

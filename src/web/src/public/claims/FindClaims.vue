@@ -1,0 +1,53 @@
+<script setup lang="ts">
+/** Finds the claims that were filed with a phone, by a code to that phone. */
+import { ChevronRight } from 'lucide';
+import { reactive, shallowRef } from 'vue';
+import type { Schema } from '../../base/asked.ts';
+import { keepDraft } from '../../base/draft.ts';
+import type { Form } from '../../base/form.ts';
+import type { IdentityProof } from '../../base/identity/identity.ts';
+import IdentityForm from '../../base/identity/IdentityForm.vue';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import TextField from '../../base/parts/TextField.vue';
+import FindKept from '../parts/FindKept.vue';
+import type { Kept } from '../parts/kept.ts';
+import { requestCode, requestPass } from './claims.ts';
+import FocusedHeading from './FocusedHeading.vue';
+import { toThing } from './thing.ts';
+import { CLAIM_STATES, W } from './words.ts';
+
+const { community } = defineProps<{ community: string }>();
+const emit = defineEmits<{ found: [Kept] }>();
+
+const fields = reactive({ phone: '' });
+keepDraft('claim.find', fields);
+const pass = shallowRef<Schema<'ClaimantPass'>>();
+
+const sendCode = (_: unknown, key: Form['key']) => requestCode(community, fields.phone, key);
+
+async function submit({ challenge, code }: IdentityProof, key: Form['key']): Promise<void> {
+  pass.value = await requestPass(community, { phone: fields.phone, challenge, code }, key);
+  const [only, ...others] = pass.value.claims;
+  if (only && others.length === 0) emit('found', { number: only.number, secret: pass.value.secret });
+}
+</script>
+
+<template>
+  <template v-if="pass">
+    <FocusedHeading>{{ say(W.findHeading) }}</FocusedHeading>
+    <p v-if="pass.claims.length === 0" class="panel">{{ say(W.findNone) }}</p>
+    <div v-else class="card lines">
+      <button v-for="claim in pass.claims" :key="claim.number" type="button" class="go" @click="emit('found', { number: claim.number, secret: pass.secret })">
+        <span class="grow">{{ say(toThing(claim).title) }}</span><span class="soft small">{{ say(CLAIM_STATES[claim.state]) }}</span><AppIcon :icon="ChevronRight" />
+      </button>
+    </div>
+  </template>
+  <IdentityForm v-else draft="claim.find.code" is-phone-only :community="community" :heading="W.findHeading" :phone="fields.phone" :send-code="sendCode" :submit="submit">
+    <template #default="{ wrong }">
+      <TextField v-model="fields.phone" :label="say(W.findPhone)" :most="20" type="tel" inputmode="tel" autocomplete="tel" :wrong="wrong['phone']" />
+    </template>
+    <template #after><FindKept @found="emit('found', $event)" /></template>
+    <template #no-code><p class="panel small">{{ say(W.findNoCode) }}</p></template>
+  </IdentityForm>
+</template>

@@ -1,0 +1,29 @@
+/** A claimant's requests. */
+import { fetchJson } from '../../base/api.ts';
+import type { Schema } from '../../base/asked.ts';
+import type { Form } from '../../base/form.ts';
+import { useSession } from '../../base/identity/session.ts';
+import { withSecret, type Kept } from '../parts/kept.ts';
+
+const toRoute = (community: string) => `communities/${encodeURIComponent(community)}/claims` as const;
+
+export const cleanPhone = (typed: string): string => typed.replace(/[\s-]/g, '');
+
+export function requestCode(community: string, phone: string, key: Form['key']): Promise<Schema<'ClaimantChallenge'>> {
+  const body = { phone: cleanPhone(phone) };
+  return fetchJson(`${toRoute(community)}/code`, { body, headers: key(body) });
+}
+
+export function requestPass(community: string, { phone, challenge, code }: Schema<'ClaimantProof'>, key: Form['key']): Promise<Schema<'ClaimantPass'>> {
+  const body = { phone: cleanPhone(phone), challenge, code };
+  return fetchJson(`${toRoute(community)}/pass`, { body, headers: key(body) });
+}
+
+/** With `forOwner`, the claim goes into 我家 of whoever is signed in. */
+export async function fileClaim(community: string, body: Schema<'NewClaim'>, key: Form['key'], forOwner: boolean): Promise<Kept> {
+  const owner = forOwner ? await useSession(community).findOwner() : undefined;
+  return fetchJson(toRoute(community), { body, headers: { ...key(body), ...(owner && { 'Yepiao-Secret': owner.pass }) } });
+}
+
+export const attachFile = (kept: Kept, file: Blob): Promise<Schema<'KeptFile'>> =>
+  fetchJson(`claims/${encodeURIComponent(kept.number)}/files`, { file, headers: withSecret(kept), patience: 120_000 });

@@ -1,0 +1,108 @@
+<script setup lang="ts">
+/** One person's nomination in a poll, or the form for it. An owner's pass opens it, or a link with its number and secret. */
+import { Check } from 'lucide';
+import { computed, reactive, ref, watch } from 'vue';
+import { fetchJson, Refused } from '../../base/api.ts';
+import { ask, orNone } from '../../base/asked.ts';
+import { keepDraft } from '../../base/draft.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import PrivacyNote from '../../base/parts/PrivacyNote.vue';
+import type { Poll } from '../poll.ts';
+import { newAnswers, toForm } from './answers.ts';
+import FormFields from './FormFields.vue';
+import OwnNomination from './OwnNomination.vue';
+import PhotoStep from './PhotoStep.vue';
+import { handInAs, W } from './words.ts';
+
+const { poll, secret, number, name, mayAct } = defineProps<{
+  poll: Poll;
+  secret: string;
+  /** Of a link. Without it, `secret` is an owner's pass. */
+  number?: string;
+  /** Of the owner who is signed in. */
+  name?: string;
+  /** False for an owner who is only remembered. */
+  mayAct: boolean;
+}>();
+const emit = defineEmits<{ /** The owner has to enter a code first. */ act: []; expired: []; leave: [] }>();
+
+const headers = { 'Yepiao-Secret': secret };
+const ownRoute = `polls/${encodeURIComponent(poll.id)}/nominations/own` as const;
+const asked = ask(async () => ({
+  own: await (number ? fetchJson(`nominations/${encodeURIComponent(number)}`, { headers, fresh: true }) : orNone(fetchJson(ownRoute, { headers, fresh: true }))),
+}));
+const own = computed(() => asked.value?.own);
+
+const answers = newAnswers();
+const forget = keepDraft(`nomination.${name ?? ''}`, answers);
+const progress = reactive({ needsPhoto: false });
+keepDraft(`nomination.photo.${name ?? ''}`, progress);
+const isNew = ref(false);
+const standsAgain = ref(false);
+const { sending, problem, wrong, send } = useForm('form/');
+watch(
+  () => (asked.problem ?? problem.value)?.code,
+  (code) => code === 'owner_pass_ended' && emit('expired'),
+);
+
+const isRecommended = computed(() => own.value?.standing === 'awaits_consent');
+const takesForm = computed(() => isRecommended.value || (poll.state === 'nominating' && (!own.value || standsAgain.value)));
+
+const handIn = (): Promise<void> =>
+  send(async () => {
+    await fetchJson(ownRoute, { body: toForm(answers), headers }).catch((reason: unknown) => {
+      // The first answer was lost on its way.
+      if (!(reason instanceof Refused && reason.code === 'nominated_already')) throw reason;
+    });
+    forget();
+    await asked.again();
+    [progress.needsPhoto, isNew.value, standsAgain.value] = [!own.value?.form?.photo, true, false];
+    scrollTo(0, 0);
+  });
+
+async function finish(): Promise<void> {
+  await asked.again();
+  [progress.needsPhoto, isNew.value] = [false, true];
+  scrollTo(0, 0);
+  document.querySelector<HTMLElement>('main h1')?.focus();
+}
+
+async function reload(): Promise<void> {
+  await asked.again();
+  isNew.value &&= own.value?.standing !== 'withdrawn';
+}
+</script>
+
+<template>
+  <p class="row small">
+    <b class="grow" lang="zh-CN">{{ name ?? own?.form?.name }}</b>
+    <button type="button" class="quiet" @click="emit('leave')">{{ say(number ? W.other : W.notMe) }}</button>
+  </p>
+  <AskedPart :asked="asked">
+    <template v-if="takesForm">
+      <p v-if="isRecommended" class="panel">{{ say(W.recommended) }}</p>
+      <form v-if="name && mayAct" class="task" @submit.prevent="handIn">
+        <h2>{{ say(W.form) }}</h2>
+        <FormFields :answers="answers" :wrong="wrong" />
+        <PrivacyNote />
+        <FormProblem :problem="problem" />
+        <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(sending ? W.sending : handInAs(name)) }}</button></div>
+      </form>
+      <template v-else>
+        <p v-if="!isRecommended" class="card">{{ say(W.intro) }}</p>
+        <div class="foot"><button type="button" class="button main" @click="emit('act')">{{ say(isRecommended ? W.answer : W.begin) }}</button></div>
+      </template>
+    </template>
+    <p v-else-if="!own" class="card">{{ say(W.closed) }}</p>
+    <PhotoStep v-else-if="progress.needsPhoto && mayAct" :kept="{ number: own.number, secret }" @finished="finish" />
+    <template v-else>
+      <p v-if="isNew" class="note good" role="status"><AppIcon :icon="Check" /><b class="grow">{{ say(W.taken) }}</b></p>
+      <OwnNomination :own="own" :secret="secret" :may-act="mayAct" :reload="reload" @act="emit('act')" />
+      <button v-if="name && own.standing === 'withdrawn' && poll.state === 'nominating'" type="button" class="button" @click="standsAgain = true">{{ say(W.again) }}</button>
+    </template>
+  </AskedPart>
+</template>

@@ -1,0 +1,122 @@
+//! A claim is found again without its secret, and an owner whose number is gone gets a new one onto the roll.
+
+use serde_json::{Value, json};
+
+use crate::governance::named_lists::merge;
+use crate::governance::petitions::with_code;
+use crate::owners::claims::{Held, of, submit};
+use crate::stories;
+use crate::support::election::{Election, unit};
+use crate::support::pictures::PAPER;
+use crate::support::server::Server;
+
+const NEW_PHONE: &str = "13904312468";
+
+fn public(election: &Election<'_>, rest: &str) -> String {
+    format!("/api/v1/public/communities/{}/{rest}", election.community)
+}
+
+fn prove_phone(server: &Server, election: &Election<'_>, phone: &str) -> Value {
+    let body = json!({ "phone": phone });
+    let proof = with_code(server, &public(election, "claims/code"), &body, phone, body.clone());
+    server.post(&public(election, "claims/pass"), &proof).ok(201)
+}
+
+pub(crate) fn sign_in(server: &Server, election: &Election<'_>, (room, name, phone): (&str, &str, &str)) -> String {
+    server.wait(61);
+    let owner = json!({ "unit": unit(room), "name": name });
+    let proof = with_code(server, &public(election, "owner/code"), &owner, phone, owner.clone());
+    server.post(&public(election, "owner/pass"), &proof).ok(201)["secret"].as_str().unwrap().to_owned()
+}
+
+/// Confirms the newest claim as a change of number, and returns what the staff saw.
+pub(crate) fn confirm_number(election: &Election<'_>) -> Value {
+    let claims = format!("/api/v1/communities/{}/claims", election.community);
+    let listed = election.chair.get(&claims).ok(200);
+    let path = format!("{claims}/{}", listed["items"].as_array().unwrap().last().unwrap()["id"].as_str().unwrap());
+    let looked = election.chair.request("POST", &format!("{path}/look")).send();
+    let body = json!({ "base": looked.ok(200)["base"], "becomes": "contact", "answer": "已经核对。" });
+    election.chair.request("POST", &format!("{path}/confirm")).header("If-Match", &looked.etag()).json(&body).send().ok(200);
+    looked.ok(200)
+}
+
+fn open_with(claim: &Held, secret: &str) -> Held {
+    Held { number: claim.number.clone(), secret: secret.to_owned() }
+}
+
+fn a_new_number_is_proven_promised_a_day_and_signs_in_once_confirmed(server: &Server) {
+    server.wait_until(12);
+    let election = Election::nominating(server);
+    let find_task = || {
+        let tasks = election.chair.get(&format!("/api/v1/communities/{}/tasks", election.community)).ok(200);
+        (tasks["items"].as_array().unwrap().iter().find(|task| task["kind"] == "claims").unwrap().clone(), tasks["today"].clone())
+    };
+    // A registration is promised no day.
+    let registration = submit(server, &election.community, &of("1-1-999", "吴新来", "13904310002"));
+    assert_eq!((&registration.asks(server).ok(200)["due_on"], &find_task().0["due"]), (&Value::Null, &Value::Null));
+
+    let pass = prove_phone(server, &election, NEW_PHONE);
+    assert_eq!(pass["claims"], json!([]));
+    let change = json!({ "is_phone_change": true, "phone_pass": pass["secret"] });
+    let held = submit(server, &election.community, &merge(of("1-1-101", "张三", NEW_PHONE), &change));
+    let (task, today) = find_task();
+    let due = today.as_str().unwrap().parse::<jiff::civil::Date>().unwrap() + jiff::Span::new().days(3);
+    assert_eq!((&held.asks(server).ok(200)["due_on"], &task["due"]), (&json!(due.to_string()), &json!(due.to_string())));
+
+    let seen = confirm_number(&election);
+    assert_eq!((&seen["claim"]["is_phone_change"], &seen["is_phone_proven"]), (&json!(true), &json!(true)));
+    assert_eq!(find_task().0["due"], Value::Null);
+    let own = open_with(&held, &sign_in(server, &election, ("101", "张三", NEW_PHONE))).asks(server).ok(200);
+    assert_eq!((&own["state"], &own["answer"], &own["due_on"]), (&json!("confirmed"), &json!("已经核对。"), &Value::Null));
+
+    // The pass of one phone proves no other.
+    submit(server, &election.community, &merge(of("1-1-101", "张三", "13904310003"), &change));
+    assert_eq!(confirm_number(&election)["is_phone_proven"], false);
+}
+
+fn a_code_to_the_phone_opens_its_claims_and_no_others(server: &Server) {
+    let election = Election::nominating(server);
+    let [own, other] = [NEW_PHONE, "13904310002"].map(|phone| submit(server, &election.community, &of("1-1-999", "吴新来", phone)));
+    let request = json!({ "phone": NEW_PHONE });
+    let proof = with_code(server, &public(&election, "claims/code"), &request, NEW_PHONE, request.clone());
+    let enter = |more: &Value| server.post(&public(&election, "claims/pass"), &merge(proof.clone(), more));
+    enter(&json!({ "phone": "13904310002" })).problem(410, "code_worthless");
+    enter(&json!({ "code": "x" })).problem(422, "code_wrong");
+    let pass = enter(&json!({})).ok(201);
+    let numbers: Vec<&str> = pass["claims"].as_array().unwrap().iter().map(|claim| claim["number"].as_str().unwrap()).collect();
+    assert_eq!(numbers, [own.number.replace('-', "")]);
+
+    let secret = pass["secret"].as_str().unwrap();
+    open_with(&own, secret).attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
+    open_with(&other, secret).asks(server).problem(404, "claim_unknown");
+    // It is no owner's pass, and lasts an hour. The claim's own secret stays good.
+    server.request("GET", &election.public("nominations/own")).header("Yepiao-Secret", secret).send().problem(401, "owner_pass_ended");
+    server.wait(3601);
+    open_with(&own, secret).asks(server).problem(404, "claim_unknown");
+    assert_eq!(own.asks(server).ok(200)["files"].as_array().unwrap().len(), 1);
+}
+
+fn an_owner_finds_own_claims_but_not_those_of_others_with_the_same_phone(server: &Server) {
+    let election = Election::nominating(server);
+    let pass = sign_in(server, &election, ("101", "张三", "13900000001"));
+    let file = |name: &str, phone: &str, secret: &str| {
+        let request = server.request("POST", &public(&election, "claims")).header("Yepiao-Secret", secret);
+        let made = request.json(&of("1-1-101", name, phone)).send().ok(201);
+        Held { number: made["number"].as_str().unwrap().to_owned(), secret: pass.clone() }
+    };
+    let claims = [
+        file("张叁", NEW_PHONE, &pass),
+        file("张三", "13900000001", "none"),
+        file("张小三", "13900000001", "none"),
+        file("张三", NEW_PHONE, "none"),
+    ];
+    assert_eq!(claims.each_ref().map(|claim| claim.asks(server).status), [200, 200, 404, 404]);
+    let home = server.request("GET", &public(&election, "owner/home")).header("Yepiao-Secret", &pass).send().ok(200).to_string();
+    assert_eq!(claims.map(|claim| home.contains(&claim.number.replace('-', ""))), [true, true, false, false]);
+}
+
+stories!(
+    a_new_number_is_proven_promised_a_day_and_signs_in_once_confirmed,
+    a_code_to_the_phone_opens_its_claims_and_no_others,
+    an_owner_finds_own_claims_but_not_those_of_others_with_the_same_phone
+);

@@ -1,0 +1,79 @@
+//! An owner stands, agrees and withdraws with the owner's pass, and keeps no secret.
+
+use serde_json::{Value, json};
+
+use crate::owners::claims::{of, submit};
+use crate::owners::own_claims::{confirm_number, sign_in};
+use crate::stories;
+use crate::support::election::{Election, Nominee, form, unit};
+use crate::support::owner::Browser;
+use crate::support::server::{Answer, Server};
+
+const ZHANG: (&str, &str, &str) = ("101", "张三", "13900000001");
+const WANG: (&str, &str, &str) = ("103", "王小明", "13900000003");
+
+fn stand(server: &Server, election: &Election<'_>, pass: &str, form: &Value) -> Answer {
+    server.request("POST", &election.public("nominations/own")).header("Yepiao-Secret", pass).json(form).send()
+}
+
+fn read_own(server: &Server, election: &Election<'_>, pass: &str) -> Answer {
+    server.request("GET", &election.public("nominations/own")).header("Yepiao-Secret", pass).send()
+}
+
+fn withdraw(server: &Server, own: &Value, pass: &str) -> Answer {
+    let path = format!("/api/v1/public/nominations/{}/withdraw", own["number"].as_str().unwrap());
+    server.request("POST", &path).header("Yepiao-Secret", pass).send()
+}
+
+fn a_code_stands_and_withdraws_and_a_remembered_owner_only_reads(server: &Server) {
+    let election = Election::nominating(server);
+    let browser = Browser::new(server, &election.community);
+    let pass = browser.sign_in(&unit(ZHANG.0), ZHANG.1, ZHANG.2);
+    let remembered = browser.resume();
+    read_own(server, &election, &pass).problem(404, "nomination_unknown");
+    stand(server, &election, &remembered, &form()).problem(403, "owner_code_needed");
+    stand(server, &election, &pass, &json!({ "sex": "male", "birth": { "year": 1955, "month": 3 } })).problem(422, "field_invalid");
+    let own = stand(server, &election, &pass, &form()).ok(201);
+    assert_eq!((&own["standing"], &own["form"]["name"]), (&json!("in_review"), &json!("张三")));
+    stand(server, &election, &pass, &form()).problem(409, "nominated_already");
+    assert_eq!(read_own(server, &election, &remembered).ok(200), own);
+
+    let neighbour = sign_in(server, &election, WANG);
+    read_own(server, &election, &neighbour).problem(404, "nomination_unknown");
+    withdraw(server, &own, &neighbour).problem(404, "nomination_unknown");
+    withdraw(server, &own, &remembered).problem(403, "owner_code_needed");
+    withdraw(server, &own, &pass).ok(204);
+    assert_eq!(read_own(server, &election, &pass).ok(200)["standing"], "withdrawn");
+    let second = stand(server, &election, &pass, &form()).ok(201);
+    assert_eq!(read_own(server, &election, &pass).ok(200), second);
+}
+
+fn somebody_recommended_agrees_without_the_link(server: &Server) {
+    let election = Election::nominating(server);
+    let bare = json!({ "sex": "male", "birth": { "year": 1955, "month": 3 } });
+    let entry = json!({ "origin": { "type": "owners", "voters": [2, 3] }, "unit": unit("101"), "name": "张三", "form": bare });
+    let handed = Nominee::of(&election.members[0].post(&format!("{}/nominations", election.path()), &entry).ok(201));
+    let pass = sign_in(server, &election, ZHANG);
+    assert_eq!(read_own(server, &election, &pass).ok(200)["standing"], "awaits_consent");
+    assert_eq!(stand(server, &election, &pass, &form()).ok(201)["number"], handed.number.replace('-', ""));
+    handed.asks(server, "GET", "").send().problem(404, "nomination_unknown");
+    election.accept(&handed);
+    assert_eq!(read_own(server, &election, &pass).ok(200)["standing"], "accepted");
+}
+
+fn a_number_that_the_staff_changed_withdraws_nobody_for_a_week(server: &Server) {
+    let election = Election::nominating(server);
+    let own = stand(server, &election, &sign_in(server, &election, ZHANG), &form()).ok(201);
+    let changed = (ZHANG.0, ZHANG.1, "13904319999");
+    submit(server, &election.community, &of("1-1-101", changed.1, changed.2));
+    confirm_number(&election);
+    withdraw(server, &own, &sign_in(server, &election, changed)).problem(409, "nominee_number_new");
+    server.wait(7 * 24 * 3600);
+    withdraw(server, &own, &sign_in(server, &election, changed)).ok(204);
+}
+
+stories!(
+    a_code_stands_and_withdraws_and_a_remembered_owner_only_reads,
+    somebody_recommended_agrees_without_the_link,
+    a_number_that_the_staff_changed_withdraws_nobody_for_a_week
+);
