@@ -114,7 +114,7 @@ it('takes pictures of the owner’s way', async () => {
   await goOn();
   for (const item of [2, 3, 4]) {
     await page.locator('.step', { hasText: `第 ${item}` }).waitFor();
-    await page.locator('button.answer').first().click();
+    await page.getByRole('radio').first().click();
     await goOn();
   }
   await page.getByText('还没有投出').first().waitFor();
@@ -122,6 +122,14 @@ it('takes pictures of the owner’s way', async () => {
   await keep(page, 'phone-receipt', '已投票，已计入');
   await keep(await open('phone', `/p/${poll}`), 'phone-public', '正在投票');
   await keep(await open('phone', `/p/${poll}#/check`), 'phone-check', '或者输入查票码');
+});
+
+it('takes pictures of the estate’s page and of 我家', async () => {
+  await keep(await open('phone', `/e/${estate}`), 'phone-estate', '正在投票');
+  const page = await open('phone');
+  await press(page, '换角色');
+  await press(page, /^我家/);
+  await keep(page, 'phone-home', '投没投过，这里不显示');
 });
 
 it('takes pictures at the doors', async () => {
@@ -134,7 +142,7 @@ it('takes pictures at the doors', async () => {
 
 it('takes pictures of the desk during the voting', async () => {
   const chair = await signIn('laptop', /^组长/);
-  await keep(chair, 'laptop-today', '急的在前');
+  await keep(chair, 'laptop-today', /急的在前|都不急/);
   await keepScreen(chair, `p/${poll}`, 'steps', '全部日程');
   await keepScreen(chair, 'people', 'people', '邀请人员');
   await keepScreen(chair, `p/${poll}/notices`, 'notices', '全部公告，按先后次序');
