@@ -160,16 +160,17 @@ impl<'r> Planner<'r> {
         Ok(day)
     }
 
-    /// The voting for a meeting that is announced on this day. It begins before the weekend if a petition asks for that, and
-    /// is shortened if that keeps it within the group's time.
+    /// The voting for a meeting that is announced on this day. For a petition it gives up the weekend, and then the spare days for
+    /// posting. It is shortened if that keeps it within the group's time.
     pub(crate) fn propose_voting(&self, announced: Date, history: &History) -> Result<Voting, CalendarFault> {
         let earliest = add_days(self.last_day(add_days(announced, POSTING_DAYS)?, self.rules.notice_days.value)?, 1)?;
         let saturday = add_days(earliest, earliest.weekday().until(Weekday::Saturday).into())?;
-        let first = history.petition_limit.map_or(saturday, |limit| limit.min(saturday).max(earliest));
+        let last_of_notice = self.last_day(announced, self.rules.notice_days.value)?;
+        let first = history.petition_limit.map_or(saturday, |limit| if limit > last_of_notice { limit.min(saturday) } else { earliest });
         let usual = self.voting(first, lengthen_for_holidays(self.calendar(), first, VOTING_DAYS)?)?;
         let Some(formed) = history.formed else { return Ok(usual) };
         let limit = self.calendar().end_of(self.group_limit(formed)?)?;
-        let shorter = (MIN_VOTING_DAYS..=VOTING_DAYS).rev().filter_map(|days| self.voting(earliest, days).ok());
+        let shorter = (MIN_VOTING_DAYS..=VOTING_DAYS).rev().filter_map(|days| self.voting(earliest.min(first), days).ok());
         Ok([usual].into_iter().chain(shorter).find(|voting| voting.closes <= limit).unwrap_or(usual))
     }
 

@@ -31,7 +31,7 @@ impl Weight {
     }
 
     /// The difference, never below 0.
-    pub(super) fn less(self, other: Self) -> Self {
+    pub(crate) fn less(self, other: Self) -> Self {
         Self { people: self.people.saturating_sub(other.people), area: self.area.saturating_sub(other.area) }
     }
 

@@ -50,6 +50,16 @@ pub(crate) fn list_polls(conn: &mut Connection, communities: &[&str], filed_sinc
     Ok(rows)
 }
 
+/// The polls with a question on the estate's rules whose result is final.
+pub(crate) fn list_polls_on_rules(conn: &mut Connection, community: &str) -> Result<Vec<PollItemsRow>> {
+    let [procedure, management] = ABOUT_RULES;
+    let rows = polls::table
+        .filter(polls::community_id.eq(community))
+        .filter(polls::state.eq_any([Phase::Final, Phase::Filed]))
+        .filter(polls::items.like(procedure).or(polls::items.like(management)));
+    Ok(rows.select((polls::community_id, polls::id, polls::state, polls::public_since, polls::items)).load(conn)?)
+}
+
 /// The ids of the petitions that are answered by a poll which is neither a draft nor cancelled.
 pub(crate) fn list_answered_petitions(conn: &mut Connection, community: &str) -> Result<Vec<Option<String>>> {
     let rows = polls::table

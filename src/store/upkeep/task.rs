@@ -2,11 +2,13 @@
 
 use diesel::dsl::{count_star, min};
 
+use crate::assembly::board::Origin;
 use crate::assembly::course::Phase;
 use crate::assembly::list::Purpose;
 use crate::store::base::prelude::*;
 use crate::store::base::schema::{
-    claims, duty_ticks, erasures, messages, named_lists, nominations, notices, objections, polls, postings, roll_imports,
+    board_entries, claims, duty_ticks, erasures, messages, named_lists, nominations, notices, objections, poll_steps, polls,
+    postings, roll_imports,
 };
 use crate::store::governance::duty_tick::DutyHolder;
 use crate::store::governance::named_list::{ListRow, StoredListState};
@@ -14,6 +16,7 @@ use crate::store::owners::claim::ClaimStatus;
 use crate::store::owners::message::MessageStatus;
 use crate::store::owners::roll_import::ImportStatus;
 use crate::store::voting::nomination::NominationStatus;
+use crate::store::voting::poll_step::StepAction;
 use crate::store::{Connection, Millis, Result};
 
 /// The number of open tasks, and the time since which the oldest one has been waiting.
@@ -76,6 +79,37 @@ pub(crate) fn active_poll_ids(conn: &mut Connection, community: &str, limit: i64
         polls::table.filter(polls::community_id.eq(community)).filter(polls::state.ne_all([Phase::Filed, Phase::Cancelled]));
     let rows = rows.filter(polls::id.ne_all(erasures::table.filter(erasures::done_at.is_not_null()).select(erasures::subject)));
     Ok(rows.order((polls::created_at, polls::id)).limit(limit).select(polls::id).load(conn)?)
+}
+
+/// A poll that was cancelled.
+pub(crate) struct Cancellation {
+    pub(crate) poll: String,
+    pub(crate) title: String,
+    pub(crate) at: Millis,
+}
+
+/// The public polls that were cancelled since then, oldest first.
+pub(crate) fn list_public_cancellations(conn: &mut Connection, community: &str, since: Millis) -> Result<Vec<Cancellation>> {
+    let rows = polls::table.filter(polls::community_id.eq(community)).filter(polls::state.eq(Phase::Cancelled));
+    let titles: Vec<(String, String)> = rows.filter(polls::public_since.is_not_null()).select((polls::id, polls::title)).load(conn)?;
+    if titles.is_empty() {
+        return Ok(Vec::new());
+    }
+    let ids: Vec<&str> = titles.iter().map(|(id, _)| id.as_str()).collect();
+    let steps = poll_steps::table.filter(poll_steps::poll_id.eq_any(ids)).filter(poll_steps::action.eq(StepAction::Cancel));
+    let steps = steps.filter(poll_steps::at.ge(since)).order((poll_steps::at, poll_steps::poll_id));
+    let times: Vec<(String, Millis)> = steps.select((poll_steps::poll_id, poll_steps::at)).load(conn)?;
+    let with_title = |(poll, at): (String, Millis)| {
+        let (_, title) = titles.iter().find(|(id, _)| *id == poll)?;
+        Some(Cancellation { poll, title: title.clone(), at })
+    };
+    Ok(times.into_iter().filter_map(with_title).collect())
+}
+
+/// The title and the time of each entry that the staff have written on the board since then.
+pub(crate) fn list_typed_titles(conn: &mut Connection, community: &str, since: Millis) -> Result<Vec<(String, Millis)>> {
+    let rows = board_entries::table.filter(board_entries::community_id.eq(community)).filter(board_entries::posted_at.ge(since));
+    Ok(rows.filter(board_entries::origin.eq(Origin::Typed)).select((board_entries::title, board_entries::posted_at)).load(conn)?)
 }
 
 /// The published lists whose deadline has not passed, the one that ends first in front. Petitions are excluded.

@@ -154,6 +154,11 @@ pub(crate) fn outcome(conn: &mut Connection, poll: &str) -> Result<Option<Outcom
     Ok(results::table.find(poll).select(Outcome::as_select()).first(conn).optional()?)
 }
 
+/// When a poll's votes were counted. `None` until they are.
+pub(crate) fn find_counted_at(conn: &mut Connection, poll: &str) -> Result<Option<Millis>> {
+    Ok(results::table.find(poll).select(results::counted_at).first(conn).optional()?)
+}
+
 pub(crate) fn add_signature(conn: &mut Connection, poll: &str, submission: &SubmissionRow) -> Result<()> {
     let row = (
         closing_signatures::poll_id.eq(poll),

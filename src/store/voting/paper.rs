@@ -155,6 +155,16 @@ pub(crate) fn list_by_voter(conn: &mut Connection, poll: &str, number: i64) -> R
     Ok(rows.order((papers::issued_at, papers::id)).select(Paper::as_select()).load(conn)?)
 }
 
+/// The voter's number and the time of each paper ballot that was handed to one of these voters.
+pub(crate) fn list_hand_overs(conn: &mut Connection, poll: &str, numbers: &[i64]) -> Result<Vec<(i64, Millis)>> {
+    if numbers.is_empty() {
+        return Ok(Vec::new());
+    }
+    let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.eq_any(numbers));
+    let rows: Vec<(Option<i64>, Option<Millis>)> = rows.select((papers::number, papers::handed_at)).load(conn)?;
+    Ok(rows.into_iter().filter_map(|(number, handed_at)| number.zip(handed_at)).collect())
+}
+
 pub(crate) fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Paper>> {
     Ok(papers::table.find(id).select(Paper::as_select()).first(conn).optional()?)
 }

@@ -345,16 +345,27 @@ fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &
     let supervised = find_task(&read_list(&supervisor, &estate.community), "answer_petition").clone();
     assert!(supervised["due"] == due && supervised["hint"]["zh"].as_str().unwrap().contains("《临时会议》"), "{supervised}");
 
-    wait_days(server, &mut estate.chair, 10);
-    assert!(read_first_day(&estate.chair, &poll).1, "it is too late now");
+    // Before the petition's day is given up, the two spare days for hanging the notice are.
+    let mut is_hurried = false;
+    for _ in 0..10 {
+        wait_days(server, &mut estate.chair, 1);
+        let road = estate.chair.get(&format!("{poll}/road")).ok(200);
+        let notice = road["plan"].as_array().unwrap().iter().find(|stage| stage["state"] == "announced").unwrap();
+        let [from, post_by] = ["from", "post_by"].map(|field| notice[field].as_str().unwrap().parse::<Date>().unwrap());
+        is_hurried |= post_by.duration_since(from).as_hours() < 48 && json!(read_first_day(&estate.chair, &poll).0) == due;
+    }
+    assert!(is_hurried && read_first_day(&estate.chair, &poll).1, "it is too late now");
     let step = |step: &str, body: &Value| crate::governance::terms::step(&estate.chair, &poll, step, body).ok(200);
     let version = estate.chair.get(&format!("{poll}/road")).ok(200)["next"]["roll_version"].take();
+    let find_answer = || server.get(&estate.public(&format!("petitions/{}", petition.id))).ok(200)["answering_poll"].take();
+    assert!(find_answer().is_null(), "a draft is not public");
     step("publish-roll", &json!({ "roll_version": version }));
+    assert!(poll.ends_with(find_answer().as_str().unwrap()));
     assert!(!is_asked(&estate) && duties(&estate.chair).iter().all(|open| open["duty"] != "answer_petition"));
     let list = read_list(&estate.chair, &estate.community).to_string();
     assert!(list.contains("以前要开始投票"), "the petition's day is named until the announcement: {list}");
     step("cancel", &json!({ "reason": "事项写错了" }));
-    assert!(is_asked(&estate));
+    assert!(is_asked(&estate) && find_answer().is_null());
     let again = estate.chair.request("POST", &format!("{poll}/begin-again")).send().ok(201);
     assert!(!is_asked(&estate) && read_first_day(&estate.chair, &estate.path(&format!("polls/{}", id(&again)))).1);
 }

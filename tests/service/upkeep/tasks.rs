@@ -405,7 +405,85 @@ fn paper_ballots_are_asked_for_until_one_is_printed(server: &Server) {
     assert!([chair, &tellers[1]].iter().all(|person| !read_list(person, community).to_string().contains("print_papers")));
 }
 
+fn objections_have_the_last_day_on_which_they_delay_nothing(server: &Server) {
+    let mut stage = Stage::new(server, &[matter("是否换物业")]);
+    let community = stage.community.rsplit('/').next().unwrap().to_owned();
+    stage.publishes(ROLL);
+    hang_notice(&stage.chair, &freeze_notice(&stage.chair, &stage.poll, "roll"));
+    stage.objects("roll", "张三").ok(201);
+    let last_day = stage.chair.get(&stage.poll).ok(200)["periods"][0]["last_day"].take();
+    let (list, row) = (read_list(&stage.chair, &community), read_first_row(server, &supervise(server, &community)));
+    for task in [&list, &row].map(|list| find_task(list, "objections")) {
+        assert!(last_day.is_string() && task["due"] == last_day && task["hint"]["zh"] == "答复完，才能进入下一步", "{task}");
+    }
+    // No rule sets that day, so nobody is called late.
+    stage.wait_for("roll");
+    let later = read_list(&stage.chair, &community);
+    assert_eq!((&find_task(&later, "objections")["due"], &find_task(&later, "objections")["urgency"]), (&Value::Null, &json!("soon")));
+}
+
+fn the_owners_are_told_when_a_public_poll_is_cancelled(server: &Server) {
+    let mut poll = Announced::new(server);
+    let community = poll.community.clone();
+    let draft = json!({ "title": "草稿", "items": [matter("是否维修屋顶")] });
+    let draft = poll.chair.post(&format!("/api/v1/communities/{community}/polls"), &draft).ok(201);
+    let draft = format!("/api/v1/communities/{community}/polls/{}", draft["id"].as_str().unwrap());
+    let cancel = poll.chair.request("POST", &format!("{draft}/cancel")).header("If-Match", &poll.chair.get(&draft).etag());
+    cancel.json(&json!({ "reason": "建错了" })).send().ok(200);
+    let is_asked = |poll: &Announced<'_>| list_kinds(&read_list(&poll.chair, &community)).contains(&"post_cancellation");
+    assert!(!is_asked(&poll), "no owner has seen a draft");
+
+    poll.step("cancel", &json!({ "reason": "名册有误" }));
+    let list = read_list(&poll.chair, &community);
+    assert_eq!(list_kinds(&list)[0], "post_cancellation");
+    assert_eq!(list["tasks"][0]["screen"], format!("board/new?cancelled={}", poll.poll));
+    assert_eq!(find_task(&list, "poll_missing")["poll"], poll.poll);
+    for (title, stays) in [("停水通知", true), ("关于取消业主大会的通知", false)] {
+        let entry = json!({ "kind": "notice", "title": title, "text": "请互相转告。" });
+        poll.chair.post(&format!("/api/v1/communities/{community}/board"), &entry).ok(201);
+        assert_eq!(is_asked(&poll), stays, "{title}");
+    }
+    poll.wait(server, 15 * DAY);
+    assert!(find_task(&read_list(&poll.chair, &community), "poll_missing")["poll"].is_null());
+}
+
+fn the_last_deputy_is_replaced_and_a_coming_meeting_is_under_way(server: &Server) {
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let mut chair = operator.brings(&community, "chair");
+    let path = enter_resignation(server, &chair, &community, 0);
+    let find_id = |name: &str| {
+        let term = current(&chair, &community);
+        term["members"].as_array().unwrap().iter().find(|member| member["name"] == name).unwrap()["id"].clone()
+    };
+    let set_deputy = |name: &str| {
+        let term = current(&chair, &community);
+        let offices = json!({
+            "starts_on": term["starts_on"], "ends_on": term["ends_on"], "director": find_id("张三"), "deputies": [find_id(name)],
+        });
+        chair.put(&path, &format!("\"{}\"", term["version"]), &offices).ok(200);
+    };
+    let is_asked = || list_kinds(&read_list(&chair, &community)).contains(&"choose_deputy");
+    assert!(!is_asked(), "this committee never had one");
+    set_deputy("李四");
+    let answer = chair.post(&format!("{path}/events"), &json!({ "kind": "resigned", "member": find_id("李四") }));
+    assert!(answer.status < 300 && is_asked(), "{}", answer.text);
+    set_deputy("赵六");
+    assert!(!is_asked());
+
+    let meeting = json!({ "day": day(server, 12), "time": "19:00", "place": "活动室", "agenda": ["补种草坪"] });
+    let meeting = chair.post(&format!("/api/v1/communities/{community}/meetings"), &meeting).ok(201);
+    let coming = read_list(&chair, &community)["meetings"][0].take();
+    assert_eq!((&coming["id"], &coming["note"]), (&meeting["id"], &json!("19:00 活动室")));
+    assert_eq!(read_list(&chair.brings(&community, "teller"), &community)["meetings"], json!([]));
+    wait_days(server, &mut chair, 13);
+    assert_eq!(read_list(&chair, &community)["meetings"], json!([]));
+}
+
 stories!(
+    objections_have_the_last_day_on_which_they_delay_nothing,
+    the_owners_are_told_when_a_public_poll_is_cancelled,
+    the_last_deputy_is_replaced_and_a_coming_meeting_is_under_way,
     paper_ballots_are_asked_for_until_one_is_printed,
     the_count_of_deliveries_minds_retractions_void_slips_and_failed_messages,
     a_part_of_the_estate_has_the_step_only_when_its_roll_can_be_published,

@@ -28,7 +28,7 @@ pub(in crate::api) fn render_hand_over(frame: &Frame, parties: &HandOverParties)
     sheet.add_table(&["移交的东西", "当面核对", "数量、金额或说明（手填）"], ITEMS.into_iter().map(to_row).collect());
     sheet.add_text(match day {
         Some(day) => format!("移交方在工作台上的权限已于{}结束。", spoken(*day)),
-        None => "双方签字以后，在工作台的“业委会”里点“完成交接”，移交方的权限随即结束。".to_owned(),
+        None => "移交方还能进工作台的：双方签字以后，在“业委会”里点“完成交接”，权限随即结束。".to_owned(),
     });
     sheet.add_notes(vec!["一式三份，移交方、接收方和见证人各留一份。业主的个人信息全部交给接收方，移交方不留副本。".to_owned()]);
     sheet.with_signatures(&["移交人", "接收人", "见证人（街道或社区）"]).to_document(frame)

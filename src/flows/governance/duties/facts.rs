@@ -115,7 +115,8 @@ pub(super) fn load_facts(ctx: &mut Context<'_>, estates: &[(&Community, Option<&
     let ids: Vec<&str> = estates.iter().map(|(estate, _)| estate.id.as_str()).collect();
     let term_ids: Vec<&str> = estates.iter().filter_map(|(_, term)| term.map(|term| term.id.as_str())).collect();
     let mut facts: HashMap<String, Facts> = HashMap::new();
-    for (community, poll) in load_polls(ctx, &ids, ctx.now.saturating_sub(FOLLOW_UP_MS))? {
+    let poll_rows = duty::list_polls(ctx.conn, &ids, ctx.now.saturating_sub(FOLLOW_UP_MS))?;
+    for (community, poll) in load_polls(ctx, poll_rows)? {
         facts.entry(community).or_default().polls.push(poll);
     }
     for row in duty::list_signed_votes(ctx.conn, &ids)? {
@@ -140,9 +141,8 @@ pub(super) fn load_facts(ctx: &mut Context<'_>, estates: &[(&Community, Option<&
     Ok(ids.iter().map(|id| facts.remove(*id).unwrap_or_default()).collect())
 }
 
-/// The polls of these communities, each with its community's id.
-pub(super) fn load_polls(ctx: &mut Context<'_>, communities: &[&str], filed_since: Millis) -> Result<Vec<(String, PollFacts)>> {
-    let rows = duty::list_polls(ctx.conn, communities, filed_since)?;
+/// The facts of these polls, each with its community's id.
+pub(super) fn load_polls(ctx: &mut Context<'_>, rows: Vec<PollItemsRow>) -> Result<Vec<(String, PollFacts)>> {
     let is_published = |row: &&PollItemsRow| matches!(row.state, Phase::Published | Phase::Final | Phase::Filed);
     let published: Vec<&str> = rows.iter().filter(is_published).map(|row| row.id.as_str()).collect();
     let mut results = HashMap::new();

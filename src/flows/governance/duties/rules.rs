@@ -16,11 +16,11 @@ struct AdoptedText {
     counted_at: Millis,
 }
 
-/// The texts of the carried matters whose result is final, oldest first.
+/// The texts of the matters that were carried in polls on the rules, oldest first.
 fn list_adopted_texts(ctx: &mut Context<'_>, community: &str) -> Result<Vec<AdoptedText>> {
-    let mut texts = Vec::new();
-    for (_, poll) in facts::load_polls(ctx, &[community], 0)? {
-        let Some(result) = poll.result.as_ref().filter(|_| !poll.is_running()) else { continue };
+    let (rows, mut texts) = (duty::list_polls_on_rules(ctx.conn, community)?, Vec::new());
+    for (_, poll) in facts::load_polls(ctx, rows)? {
+        let Some(result) = &poll.result else { continue };
         for (_, item, _) in poll.list_carried() {
             if let AgendaItem::Matter(matter) = item {
                 texts.push(AdoptedText { subject: matter.subject, text: matter.text.clone(), counted_at: result.counted_at });

@@ -16,7 +16,7 @@ use crate::flows::governance::lists::lines::{self, LineContent, RankedLine};
 use crate::flows::governance::lists::voters::Electorate;
 use crate::flows::governance::lists::{NamedList, leaves};
 use crate::flows::voting::time_stamps::{self, Subject};
-use crate::flows::{Context, Error, Result, ResultExt as _};
+use crate::flows::{Context, Error, Fault, Result, ResultExt as _};
 use crate::store::Millis;
 use crate::store::accounts::community;
 use crate::store::governance::board_mark;
@@ -50,13 +50,7 @@ pub(super) struct SignedCount {
     totals: Totals,
 }
 
-fn subtract(whole: Weight, part: Weight) -> Weight {
-    Weight { people: whole.people.saturating_sub(part.people), area: whole.area.saturating_sub(part.area) }
-}
-
-fn add(one: Weight, other: Weight) -> Weight {
-    Weight { people: one.people.saturating_add(other.people), area: one.area.saturating_add(other.area) }
-}
+const TOO_HEAVY: Fault = Fault::Impossible("a list's voters beyond the greatest weight");
 
 impl SignedCount {
     /// A petition lists only those who have a line, because its initiator may not read the roll.
@@ -73,19 +67,19 @@ impl SignedCount {
             if list.row.purpose != Purpose::Petition || with_line.contains(&position) {
                 let (units, names, holders) = (voter.units.clone(), voter.names.clone(), voter.holders.clone());
                 voters.push(Voter { key: voter.key.clone(), units, names, holders, area: voter.area });
-                listed = add(listed, Weight { people: 1, area: voter.area });
+                listed = listed.plus(Weight { people: 1, area: voter.area }).ok_or(TOO_HEAVY)?;
             }
         }
         let names = voters.iter().flat_map(|voter| &voter.names).chain(lines.iter().flat_map(|line| line.content.signers().1));
         let spellings: BTreeMap<String, String> =
             names.map(|name| (name.clone(), typed::name(name))).filter(|(name, plain)| name != plain).collect();
         // Without a roll, the electorate has only the signers, and its total is what the initiator declared.
-        let others = subtract(electorate.total, listed);
-        let entitled = add(listed, others);
+        let others = electorate.total.less(listed);
+        let entitled = listed.plus(others).ok_or(TOO_HEAVY)?;
         let voters = Voters { salt: leaves::draw_salt(ctx), voters, others, has_roll: electorate.roll_id.is_some(), spellings };
         Ok(Self {
             voters: column::to_jcs("list_tables.sealed", &voters)?,
-            totals: Totals { entitled, silent: subtract(entitled, totals.answered), ..totals.clone() },
+            totals: Totals { entitled, silent: entitled.less(totals.answered), ..totals.clone() },
         })
     }
 }

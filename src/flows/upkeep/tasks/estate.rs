@@ -4,6 +4,7 @@ use jiff::civil::Date;
 
 use crate::flows::accounts::communities;
 use crate::flows::accounts::roles::Role;
+use crate::flows::owners::claims;
 use crate::flows::upkeep::tasks::backlog_words::{UNDONE_BY_RESTORE, describe_backlog};
 use crate::flows::upkeep::tasks::backlogs::{Backlog, BacklogKind, EstateBacklogs};
 use crate::flows::upkeep::tasks::days;
@@ -73,6 +74,13 @@ fn describe_counted(ctx: &mut Context<'_>, community: &Community, backlog: &Back
         }
         (BacklogKind::Erasures, _) => task.due = backlog.due.map(|at| communities::local_date(community, at)).transpose()?,
         (BacklogKind::ErasureHeld, _) => {}
+        (BacklogKind::Claims, _) => {
+            (task.waits_since, task.due) = (since, claims::find_earliest_due_day(ctx, &community.id)?);
+            if task.due.is_some() {
+                task.hint = ["有业主要换手机号，页面答应了三天内答复", "An owner has a new number, and was promised an answer in three days"]
+                    .map(str::to_owned);
+            }
+        }
         _ => task.waits_since = since,
     }
     Ok(Some(task))

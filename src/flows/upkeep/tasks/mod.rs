@@ -7,11 +7,13 @@
 
 mod backlog_words;
 pub(crate) mod backlogs;
+mod cancellations;
 mod days;
 mod duty_words;
 mod estate;
 mod kind;
 mod lists;
+mod objections;
 mod poll_words;
 mod polls;
 mod running;
@@ -24,7 +26,7 @@ pub(crate) use backlogs::BacklogKind;
 pub(crate) use duty_words::label_duty;
 use jiff::civil::Date;
 pub(crate) use polls::find_filing_deadline;
-pub(crate) use running::{RunningList, RunningPoll};
+pub(crate) use running::{RunningList, RunningMeeting, RunningPoll};
 pub(in crate::flows) use summary::{EstateFacts, summarize_tasks};
 pub(crate) use task::{Area, Task, Urgency};
 
@@ -54,6 +56,7 @@ pub(crate) struct EstateTasks {
     pub(crate) tasks: Vec<Task>,
     pub(crate) polls: Vec<RunningPoll>,
     pub(crate) lists: Vec<RunningList>,
+    pub(crate) meetings: Vec<RunningMeeting>,
     /// Newest first.
     pub(crate) done: Vec<DoneTask>,
     /// The newest term, if the caller may see it.
@@ -91,6 +94,10 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
     if oversees {
         let list_tasks = lists::list_tasks_after_deadline(ctx, &backlogs.community)?;
         tasks.extend(list_tasks.into_iter().map(|task| task.offer_to(access.roles())));
+        // No owner has heard of a rehearsal.
+        if backlogs.community.rehearsal_of.is_none() {
+            cancellations::add_cancellation_tasks(ctx, access, &mut tasks)?;
+        }
     }
     let has_successor = term::has_successor(ctx, term.as_ref(), &open_duties)?;
     for open_duty in open_duties.iter().filter(|open_duty| !polls::is_about_result(open_duty.duty)) {
@@ -120,6 +127,7 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
     tasks.sort_by_key(|task| !task.is_mine);
 
     let lists = running::list_running_lists(ctx, access, &backlogs.community)?;
+    let meetings = term.as_ref().map_or_else(|| Ok(Vec::new()), |stored| running::list_coming_meetings(ctx, stored, today))?;
     let done = list_done(ctx, access, term.as_ref())?;
     let voting_years = if access.has_right(Right::Prepare) {
         let election = propose_voting_year(ctx, &backlogs.community, true)?;
@@ -129,7 +137,7 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
     } else {
         None
     };
-    Ok(EstateTasks { today, tasks, polls: running_polls, lists, done, term, voting_years })
+    Ok(EstateTasks { today, tasks, polls: running_polls, lists, meetings, done, term, voting_years })
 }
 
 /// Once a meeting's minutes are entered, only the posting is left of its duty.

@@ -19,8 +19,10 @@ use crate::flows::governance::duties::{self, OpenDuty};
 use crate::flows::owners::rolls::{self, overlaps};
 use crate::flows::upkeep::tasks::backlog_words::describe_backlog;
 use crate::flows::upkeep::tasks::backlogs::{BacklogKind, PollBacklogs};
+use crate::flows::upkeep::tasks::objections::date_objections;
 use crate::flows::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
 use crate::flows::upkeep::tasks::{days, describe_duty, poll_words as words};
+use crate::flows::voting::casting::requests;
 use crate::flows::voting::doors::register;
 use crate::flows::voting::filing::{self, FilingWait};
 use crate::flows::voting::notices::{PostingStatus, RequiredNotice};
@@ -222,9 +224,14 @@ fn list_counted_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Ve
         let waits_since = backlog.oldest_at.map(|at| polls::local_day(poll, at)).transpose()?;
         let task = match backlog.due {
             Some(until) => warn_of_envelopes(date_count(task, poll)?, poll, until),
+            None if backlog.kind == BacklogKind::VoterRequests => {
+                let due = backlog.oldest_at.map(|at| polls::local_day(poll, requests::due_at(poll, at))).transpose()?;
+                Task { due, waits_since, ..task }
+            }
             None => Task { waits_since, ..task },
         };
-        tasks.push(if backlog.kind == BacklogKind::Objections { date_objections(task, poll, facts.duties) } else { task });
+        let is_objections = backlog.kind == BacklogKind::Objections;
+        tasks.push(if is_objections { date_objections(task, poll, facts.duties, ctx.now)? } else { task });
     }
     Ok(tasks)
 }
@@ -245,13 +252,8 @@ fn describe_reviews(ctx: &mut Context<'_>, facts: &PollFacts<'_>, waiting: i64) 
     }))
 }
 
-fn find_duty<'d>(duties: &'d [OpenDuty], poll: &Poll, kinds: &[Duty]) -> Option<&'d OpenDuty> {
+pub(super) fn find_duty<'d>(duties: &'d [OpenDuty], poll: &Poll, kinds: &[Duty]) -> Option<&'d OpenDuty> {
     duties.iter().find(|open_duty| kinds.contains(&open_duty.duty) && open_duty.subject == poll.row.id)
-}
-
-/// Objections keep a counted result from being published, so they have its date.
-pub(super) fn date_objections(task: Task, poll: &Poll, duties: &[OpenDuty]) -> Task {
-    task.with_deadline(find_duty(duties, poll, &[Duty::PostResult]).map(|open_duty| &open_duty.due))
 }
 
 /// The day that ends with `end`, or in which it lies.

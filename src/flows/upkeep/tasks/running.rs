@@ -1,14 +1,17 @@
-//! What is under way in an estate (正在进行): its polls and named lists, each in a line.
+//! What is under way in an estate (正在进行): its polls, named lists and committee meetings, each in a line.
 
 use jiff::civil::Date;
 
 use crate::assembly::convener::Convener;
 use crate::assembly::course::Phase;
 use crate::assembly::list::Purpose;
+use crate::assembly::meeting::words;
 use crate::election::language::Text;
 use crate::election::weight::Weight;
+use crate::flows::accounts::committee::StoredTerm;
 use crate::flows::accounts::communities;
 use crate::flows::governance::lists::NamedList;
+use crate::flows::governance::meetings;
 use crate::flows::upkeep::tasks::backlogs::PollBacklogs;
 use crate::flows::upkeep::tasks::days::fill_day;
 use crate::flows::upkeep::tasks::polls::find_last_day;
@@ -17,7 +20,8 @@ use crate::flows::voting::polls;
 use crate::flows::voting::timeline::{self, PhaseProgress};
 use crate::flows::{CommunityAccess, Context, Result, Right};
 use crate::store::accounts::community::Community;
-use crate::store::governance::named_list;
+use crate::store::governance::meeting::MeetingState;
+use crate::store::governance::{duty, named_list};
 use crate::store::upkeep::task;
 
 /// The stages of a poll's bar. Only an election has those of the candidates.
@@ -56,6 +60,14 @@ pub(crate) struct RunningList {
     pub(crate) title: String,
     pub(crate) purpose: Purpose,
     pub(crate) note: Text<String>,
+}
+
+pub(crate) struct RunningMeeting {
+    pub(crate) id: String,
+    pub(crate) title: String,
+    pub(crate) tag: Text,
+    /// Its hour and place.
+    pub(crate) note: String,
 }
 
 /// A phase's tag, its note if the day is known, and its note otherwise.
@@ -125,6 +137,26 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
         note,
         turnout,
     })
+}
+
+/// The committee's meetings that are still to be held, the next one first. One that is past has a task instead.
+pub(super) fn list_coming_meetings(ctx: &mut Context<'_>, stored_term: &StoredTerm, today: Date) -> Result<Vec<RunningMeeting>> {
+    let mut rows = duty::list_meetings(ctx.conn, &[stored_term.community.as_str()], &[stored_term.id.as_str()])?;
+    rows.sort_by(|one, other| (&one.day, &one.id).cmp(&(&other.day, &other.id)));
+    let mut coming = Vec::new();
+    for row in rows {
+        let tag = match row.state {
+            MeetingState::Draft => ["议程还没有公告", "agenda not posted"],
+            MeetingState::Called => ["议程已公告", "agenda posted"],
+            MeetingState::Held | MeetingState::Posted | MeetingState::Cancelled => continue,
+        };
+        let day = meetings::parse_stored_day(&row.day)?;
+        if today <= day {
+            let plan = meetings::parse_stored_plan(&row.plan)?;
+            coming.push(RunningMeeting { id: row.id, title: words::title(day), tag, note: format!("{} {}", plan.time, plan.place) });
+        }
+    }
+    Ok(coming)
 }
 
 /// The staff's lists that are announced or take answers, the one that ends first in front.

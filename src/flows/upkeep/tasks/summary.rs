@@ -9,6 +9,7 @@ use crate::flows::accounts::roles::Role;
 use crate::flows::governance::duties::OpenDuty;
 use crate::flows::upkeep::overview::{ChairState, PollCounts};
 use crate::flows::upkeep::tasks::backlog_words::describe_backlog;
+use crate::flows::upkeep::tasks::objections::date_objections;
 use crate::flows::upkeep::tasks::task::{self, Task};
 use crate::flows::upkeep::tasks::{BacklogKind, estate, poll_words, polls, term};
 use crate::flows::voting::polls::Poll;
@@ -82,5 +83,6 @@ fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
         }
         _ => None,
     };
-    Ok(objections.map(|task| polls::date_objections(task, poll, facts.duties)).into_iter().chain(road_task).collect())
+    let objections = objections.map(|task| date_objections(task, poll, facts.duties, facts.now)).transpose()?;
+    Ok(objections.into_iter().chain(road_task).collect())
 }

@@ -1,7 +1,9 @@
 //! The tasks of a committee's term: the next move in each of its duties, and what its members and the roll call for.
 
+use jiff::civil::Date;
+
 use crate::assembly::duties::Duty;
-use crate::assembly::term::{EventKind, Member, Term};
+use crate::assembly::term::{EventKind, Member, Office, Term};
 use crate::flows::accounts::committee::{self, StoredTerm};
 use crate::flows::governance::duties::OpenDuty;
 use crate::flows::owners::rolls::holders;
@@ -15,6 +17,8 @@ use crate::store::owners::roll;
 const SALE_REMINDER_DAYS: i64 = 180;
 /// For so many days after an election, the director is reminded of the members who have no account.
 const INVITATION_REMINDER_DAYS: i64 = 60;
+/// For so many days after the last deputy has left, the director is reminded. A committee may choose to do without one.
+const DEPUTY_REMINDER_DAYS: i64 = 60;
 
 /// The ids of the running polls that ask for the caller's recall.
 pub(super) fn list_own_recalls(
@@ -95,6 +99,7 @@ pub(super) fn list_undated_tasks(
                 tasks.extend(find_sale_task(ctx, &stored_term.community, seller)?);
             }
         }
+        tasks.extend(has_lost_deputy(term, today).then(|| words::CHOOSE_DEPUTY.build()));
         let absent_count = term.sitting().filter(|member| member.account.is_none()).count();
         let is_new = term.poll.is_some() && days::count_days(term.starts_on, today) <= INVITATION_REMINDER_DAYS;
         if is_new && absent_count > 0 && term.director().is_some_and(|member| member.account.is_some()) {
@@ -109,6 +114,13 @@ pub(super) fn list_undated_tasks(
         }));
     }
     Ok(tasks.into_iter().map(|task| task.offer_to(access.roles())).collect())
+}
+
+/// Without a director, all offices are chosen anew, which is a legal duty of its own.
+fn has_lost_deputy(term: &Term, today: Date) -> bool {
+    let deputies = term.members.iter().filter(|member| member.office == Office::Deputy);
+    let has_left = deputies.filter_map(|member| member.left_on).any(|day| days::count_days(day, today) <= DEPUTY_REMINDER_DAYS);
+    has_left && term.director().is_some() && term.sitting().all(|member| member.office != Office::Deputy)
 }
 
 /// The task to correct the roll, if it still has the seller as the owner of their flat.

@@ -33,6 +33,19 @@ pub(super) const INVITE_MEMBERS: Template = Template {
     },
 };
 
+pub(super) const CHOOSE_DEPUTY: Template = Template {
+    kind: TaskKind::Errand(Errand::ChooseDeputy),
+    area: Area::Term,
+    roles: CHAIR,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["副主任空缺：请推选一位", "There is no deputy any more: choose one"],
+        hint: ["由业委会开会推选，选好以后在这里记下", "The committee chooses at a meeting; then record it here"],
+        button: ["记下分工", "Record"],
+        screen: Screen::Estate("term"),
+    },
+};
+
 pub(super) const STEP_IN: Template = Template {
     kind: TaskKind::Duty(Duty::FillSeat),
     area: Area::Term,

@@ -6,7 +6,7 @@ use std::collections::HashMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::assembly::course::{LegalPeriod, Phase};
+use crate::assembly::course::Phase;
 use crate::assembly::filing::list_papers;
 use crate::assembly::notice::Kind;
 use crate::election::language::Text;
@@ -62,6 +62,13 @@ pub(crate) struct OfficeExchange {
     pub(crate) office: String,
     /// Depending on the event: the requested document, the office's reason, or the number of the office's receipt.
     pub(crate) text: String,
+}
+
+impl OfficeExchange {
+    /// Whether it says that the office had the papers on a day before that of the count, which cannot be right.
+    pub(crate) const fn predates(&self, counted_at: Millis) -> bool {
+        matches!(self.event, OfficeEvent::HandedIn | OfficeEvent::Accepted) && self.at <= counted_at.saturating_sub(DAY_MS)
+    }
 }
 
 impl MemoContent for OfficeExchange {
@@ -149,11 +156,16 @@ pub(in crate::flows) fn read_exchanges_of(ctx: &mut Context<'_>, polls: &[&str])
 }
 
 /// When the papers first reached the office. That meets the deadline, however long the office takes and whatever it wants
-/// corrected; only after a refusal does it take a new filing. A day before that of the count cannot be right, and is ignored.
+/// corrected; only after a refusal does it take a new filing. A day before that of the count is ignored.
 pub(in crate::flows) fn find_hand_in(exchanges: &[OfficeExchange], counted_at: Millis) -> Option<Millis> {
     let standing = exchanges.iter().rev().take_while(|exchange| exchange.event != OfficeEvent::Refused);
     let received = standing.filter(|exchange| matches!(exchange.event, OfficeEvent::HandedIn | OfficeEvent::Accepted));
-    received.map(|exchange| exchange.at).filter(|at| *at > counted_at.saturating_sub(DAY_MS)).min()
+    received.filter(|exchange| !exchange.predates(counted_at)).map(|exchange| exchange.at).min()
+}
+
+/// When a poll's votes were counted, from which its filing is timed.
+pub(crate) fn find_counted_at(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Millis>> {
+    Ok(count::find_counted_at(ctx.conn, &poll.row.id)?)
 }
 
 /// What a filing that the office has received waits for.
@@ -177,8 +189,7 @@ pub(in crate::flows) fn find_progress(ctx: &mut Context<'_>, poll: &Poll) -> Res
         };
         exchanges.push(content);
     }
-    let period = poll.timetable().into_iter().find(|dates| dates.period == LegalPeriod::Filing);
-    Ok(period.and_then(|period| find_hand_in(&exchanges, period.began)).map(|at| (at, wait)))
+    Ok(find_counted_at(ctx, poll)?.and_then(|counted_at| find_hand_in(&exchanges, counted_at)).map(|at| (at, wait)))
 }
 
 /// Records an exchange with the filing office. This is also allowed after filing, because the office can revoke a filing. Before
@@ -199,7 +210,7 @@ pub(crate) fn record_office_exchange(
     if !(0..=ctx.now).contains(&new.at) {
         return Err(fields::invalid_field("at", "unknown", ["请填今天或以前的日期", "This must be today or an earlier day"]));
     }
-    if new.event != OfficeEvent::Asked && count::outcome(ctx.conn, &poll.row.id)?.is_none() {
+    if new.event != OfficeEvent::Asked && find_counted_at(ctx, poll)?.is_none() {
         return Err(Refusal::NotCounted.into());
     }
     memos::add(ctx, access, poll, &OfficeExchange { office, text, ..*new })

@@ -37,6 +37,8 @@ function submit(): void {
   if (wrong.value) return;
   emit('given', first.value);
   [first.value, second.value] = ['', ''];
+  // If it was wrong, the next try is typed at once.
+  if (!fresh) field.value?.focus();
 }
 /** Spelling checkers send what is typed to their makers. */
 const PRIVATE = { autocomplete: 'off', autocapitalize: 'off', spellcheck: false, required: true };

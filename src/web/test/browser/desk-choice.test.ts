@@ -211,7 +211,7 @@ it('the leader has only half of the people, so the chair begins a run-off', asyn
   expect((await differing.locator('li').allInnerTexts()).map((line) => line.slice(-4)).sort()).toEqual([CALM, FINE].sort());
   await handIn(first, tellers[1], areas, marks);
   await presses(count, '交上我的计票');
-  await count.getByRole('button', { name: '打印计票表' }).waitFor();
+  await count.getByRole('button', { name: '打印计票单' }).waitFor();
   await sealAndCount(first, voting, tellers);
 
   const page = await sit(first, first.chair, '/result');

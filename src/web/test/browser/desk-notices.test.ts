@@ -136,6 +136,12 @@ it('the first notice asks for the contact once, and is on the public page of a p
   await inspect(page, 'notice-gaps');
   for (const [label, text] of Object.entries(answers)) await page.getByLabel(label).fill(text);
   await page.getByRole('button', { name: '写好了，定稿' }).click();
+  // Whoever goes back finds the fields again.
+  await page.getByRole('dialog').getByRole('button', { name: '再改改' }).click();
+  expect(await page.getByLabel('有异议的，哪天以前提').inputValue()).toBe('3月9日');
+  await page.getByLabel('有异议的，哪天以前提').fill('3月10日');
+  await page.getByRole('button', { name: '写好了，定稿' }).click();
+  await page.getByRole('dialog').getByText('3月10日').first().waitFor();
   await page.getByRole('dialog').getByRole('button', { name: '定稿' }).click();
   await page.getByText('还没有照片的位置').waitFor();
   await shoot(page, 'notice-final');

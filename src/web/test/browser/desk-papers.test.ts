@@ -494,19 +494,19 @@ it('two tellers count apart, learn where they differ, and seal the sheet', async
   for (const [index, text] of totals.entries()) if (Number(text) > 0) await one.locator('.totals input').nth(index).fill(text);
   await inspect(one, 'totals');
   await presses(one, '交上我的计票');
-  await presses(one, '打印计票表');
+  await presses(one, '打印计票单');
   await presses(one, '关闭');
   expect(await one.evaluate(() => Object.keys(sessionStorage).filter((key) => key.includes('count/')))).toEqual([]);
   await one.getByLabel(/上传签好字的/).setInputFiles(SCAN);
   await one.getByText('已经上传').waitFor();
   await presses(other, '看看好了没有');
-  await presses(other, '看上传的计票表');
+  await presses(other, '看上传的计票单');
   await other.getByText('还没有开箱照片').waitFor();
   expect(await other.getByRole('button', { name: '看过了，封存' }).isDisabled()).toBe(true);
   await inspect(other, 'seal');
   await other.getByLabel(/先封存，以后补传/).check();
   await presses(other, '看过了，封存');
-  await other.getByText('计票表已封存').waitFor();
+  await other.getByText('计票单已封存').waitFor();
 });
 
 it('the summary has the electronic and the paper ballots', async () => {

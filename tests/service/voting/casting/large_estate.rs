@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 use super::rate::at_once;
 use super::size::{asked, estate, paths};
 use super::world::Open;
+use crate::accounts::offices::supervise;
 use crate::support::cluster::Database;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Server};
@@ -63,8 +64,9 @@ impl Meter<'_> {
     }
 
     /// Gets every path of the API whose parameters are among `ids`; each list also searched and as a spreadsheet.
-    fn read_everything(&self, stage: &str, desk: &Desk<'_>, ids: &[(&str, &str)]) {
-        let staff = [&desk.open.poll.chair, &desk.tellers[0]].map(|person| self.server.signs_in(&person.login, PASSWORD));
+    /// The first of `logins` who may read a path does.
+    fn read_everything(&self, stage: &str, logins: &[String], ids: &[(&str, &str)]) {
+        let staff: Vec<_> = logins.iter().map(|login| self.server.signs_in(login, PASSWORD)).collect();
         let lists = paths("/api/v1/", Some("count"));
         let mut patterns = paths("/api/v1/", None);
         patterns.extend(SHEETS.iter().map(|sheet| format!("/api/v1/communities/{{community}}/polls/{{poll}}/sheets/{sheet}")));
@@ -169,15 +171,19 @@ fn hold_poll(server: &Server, flats: u32) -> Vec<Cost> {
     let meter = Meter { server, costs: RefCell::default() };
     let (open, version) = open_poll(&meter, flats);
     let (community, poll) = (open.poll.community.clone(), open.poll.poll.clone());
-    let ids = [("{community}", community.as_str()), ("{poll}", &poll), ("{version}", &version)];
     let mut desk = Desk::of(open);
+    let (overview, supervisor) = supervise(server, &community);
+    let office = overview.rsplit('/').nth(1).unwrap();
+    let ids = [("{community}", community.as_str()), ("{poll}", &poll), ("{version}", &version), ("{office}", office)];
+    // The first account is the operator's, who alone may list the estates' usage.
+    let logins = [desk.open.poll.chair.login.clone(), desk.tellers[0].login.clone(), supervisor, "person-0".to_owned()];
     let stair = json!({ "building": "1", "stair": "1" });
     meter.measure_answer("remind a stair", || desk.open.poll.chair.post(&format!("{}/reminders", desk.open.poll.path), &stair));
     let counted = vote_on_paper(&meter, &desk);
     meter.measure("vote online", || vote_online(&desk));
-    meter.read_everything("voting", &desk, &ids);
+    meter.read_everything("voting", &logins, &ids);
     count_votes(&meter, &mut desk, &counted);
-    meter.read_everything("published", &desk, &ids);
+    meter.read_everything("published", &logins, &ids);
     meter.costs.into_inner()
 }
 

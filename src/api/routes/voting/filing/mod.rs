@@ -118,11 +118,16 @@ struct OfficeContactView {
     text: String,
     /// The name of the person who recorded the contact.
     recorded_by: String,
+    /// Present and true if it dates a handing in or an acceptance before the day of the count. Such a record meets no deadline.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    before_count: bool,
 }
 
-impl From<Memo<OfficeExchange>> for OfficeContactView {
-    fn from(Memo { id, author: by, content: OfficeExchange { event, at, office, text }, .. }: Memo<OfficeExchange>) -> Self {
-        Self { id, event, at: to_rfc3339(at), office, text, recorded_by: by }
+impl OfficeContactView {
+    fn new(Memo { id, author, content, .. }: Memo<OfficeExchange>, counted_at: Option<i64>) -> Self {
+        let before_count = counted_at.is_some_and(|counted_at| content.predates(counted_at));
+        let OfficeExchange { event, at, office, text } = content;
+        Self { id, event, at: to_rfc3339(at), office, text, recorded_by: author, before_count }
     }
 }
 
@@ -144,7 +149,8 @@ fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let lines = gaps.map(|(key, [zh, en])| FilingItem { key: key.into(), zh, en, missing: true, files: 0 });
         let (gaps, warnings): (Vec<FilingItem>, Vec<FilingItem>) = lines.partition(|line| GAP_KEYS.contains(&line.key.as_str()));
         let filing::Minutes { host, recorder, guests, remarks } = filing::read_minutes(ctx, &poll)?;
-        let dealings = filing::list_office_exchanges(ctx, &poll)?.into_iter().map(OfficeContactView::from).collect();
+        let (exchanges, counted_at) = (filing::list_office_exchanges(ctx, &poll)?, filing::find_counted_at(ctx, &poll)?);
+        let dealings = exchanges.into_iter().map(|memo| OfficeContactView::new(memo, counted_at)).collect();
         let minutes = Minutes { host, recorder, guests, remarks };
         let answer_files = list_documents(ctx, &poll, filing::ANSWER_FOLDER)?.len();
         let lacks_box_photos = filing::lacks_box_photos(ctx, &poll)?;

@@ -35,7 +35,7 @@ const T = {
     'This is not your password. If you forgot it, ask the chair or the operator for a link.',
   ),
   password: said('新密码', 'New password'),
-  passwordHint: said('至少 10 个字；一句好记的话最好。', 'At least 10 characters; a sentence you remember is best.'),
+  passwordHint: said('至少 10 个字，里面不要有登录名；一句好记的话最好。', 'At least 10 characters, without your login; a sentence you remember is best.'),
   change: said('修改密码', 'Change the password'),
   changed: said('密码已修改。在别的电脑和手机上要重新登录。', 'The password is changed. On other computers and phones you have to sign in again.'),
 };

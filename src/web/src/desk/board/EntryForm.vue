@@ -62,7 +62,7 @@ watch(isAccounts, () => {
 });
 
 // A task's link says what is to be posted.
-const { kind: linkedKind, company } = useRoute().query;
+const { kind: linkedKind, company, cancelled } = useRoute().query;
 const taskKind = (Object.keys(KINDS) as EntryKind[]).find((kind) => kind === linkedKind);
 if (taskKind && !entryToCorrect) {
   fields.kind = taskKind;
@@ -72,6 +72,13 @@ if (taskKind && !entryToCorrect) {
     prefillAccountFields();
   }
 }
+async function prefillCancellation(poll: string): Promise<void> {
+  const own = await read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll } } }));
+  if (own.cancelled === undefined || fields.title || fields.text) return;
+  [fields.kind, fields.title, fields.text] = ['notice', T.cancelledTitle(own.title).zh, T.cancelledText(own.title, own.cancelled).zh];
+}
+// Without the poll, the form stays empty and can still be written.
+if (typeof cancelled === 'string' && !entryToCorrect) prefillCancellation(cancelled).catch(() => undefined);
 const adoptedRules = entryToCorrect ? undefined : defaults.adopted_rules;
 watch(
   () => fields.kind,

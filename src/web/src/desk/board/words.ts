@@ -9,7 +9,6 @@ export const T = {
   noPage: said('彩排的小区没有主页，这里发的公告只有工作人员看得到。', 'A rehearsal has no page; only the staff see what is posted here.'),
   printPoster: said('打印楼道二维码', 'Print the code for the stairs'),
   openPage: said('打开小区主页', 'Open the estate’s page'),
-  copyPage: said('复制网址', 'Copy its address'),
   postedEntries: said('已发的公告', 'What is posted'),
   noEntries: said(
     '还没有公告。通知、合同、公共收益的账目、维修的结算，都在这里发。',
@@ -60,6 +59,12 @@ export const T = {
   addPeriod: said('填起止日期', 'Give a period'),
   contractTitle: (company: string): Said =>
     company ? said(`与${company}签订的物业服务合同`, `Contract with ${company}`) : said('物业服务合同', 'Property company’s contract'),
+  cancelledTitle: (poll: string): Said => said(`关于取消《${poll}》的通知`, `Cancellation of “${poll}”`),
+  cancelledText: (poll: string, reason: string): Said =>
+    said(
+      `《${poll}》已经取消。\n取消的原因：${reason}\n这次表决不再进行；已经发出的投票通知单和选票作废，已经投出的票不再计入。重新表决的，另行公告。`,
+      `“${poll}” is cancelled.\nReason: ${reason}\nAny slips and ballots are void, and no vote is counted. A new vote would be announced.`,
+    ),
   rulesFilledIn: said(
     '已经填好业主大会通过的文本。表决时有附件的，请一并添加；只改了几条的，请换成改好的全文。',
     'The adopted text is filled in. Add its annexes, if it had any. If it only amends the rules, put in the whole amended text.',

@@ -112,7 +112,7 @@ const T = {
   phone: said('手机号（可以不填）', 'Mobile phone (may be left out)'),
   phoneHint: said('加密保存；同事查看会留下记录。', 'Stored encrypted; each look at it is logged.'),
   password: said('密码', 'Password'),
-  passwordHint: said('至少 10 个字；一句好记的话最好。', 'At least 10 characters; a sentence you remember is best.'),
+  passwordHint: said('至少 10 个字，里面不要有登录名；一句好记的话最好。', 'At least 10 characters, without your login; a sentence you remember is best.'),
   create: said('加入', 'Join'),
   change: said('保存新密码', 'Save the new password'),
   mine: said('用现在的账号加入', 'Join with the account signed in now'),

@@ -14,13 +14,14 @@ import DialogFrame from '../parts/DialogFrame.vue';
 import { W } from '../words.ts';
 import { EVENTS, T, type OfficeEvent } from './words.ts';
 
-const { community, poll, events, knownOffice } = defineProps<{
+const { community, poll, events, knownOffice, countedAt } = defineProps<{
   community: string;
   poll: string;
   heading: string;
   /** A single one is not asked for. */
   events: readonly OfficeEvent[];
   knownOffice: string;
+  countedAt: string | undefined;
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const id = useId();
@@ -29,6 +30,8 @@ const { fields, clear } = useDraft<{ event: OfficeEvent | ''; text: string }>(`d
   text: '',
 });
 const [office, date] = [ref(knownOffice), ref(toLocal(new Date(serviceNow()).toISOString()).day)];
+/** Only a request for a paper can come before the count. */
+const firstDay = computed(() => (countedAt && fields.event !== 'asked' ? toLocal(countedAt).day : undefined));
 const choices = computed(() => events.map((value) => ({ value, name: say(EVENTS[value].name) })));
 
 const { sending, problem, wrong, key, send } = useForm();
@@ -56,7 +59,7 @@ const record = (): Promise<void> =>
       <TextField v-model="office" :label="say(T.which)" :most="100" :wrong="wrong['office']" />
       <div class="field moment" :class="{ wrong: wrong['at'] }">
         <label :for="id">{{ say(T.day) }}</label>
-        <input :id="id" v-model="date" type="date" required />
+        <input :id="id" v-model="date" type="date" :min="firstDay" required />
         <p v-if="wrong['at']" class="complaint">✗ {{ wrong['at'] }}</p>
       </div>
       <FormProblem :problem="problem" />

@@ -139,7 +139,14 @@ async function showMinutes(): Promise<void> {
           @write="writing = 'alone'"
           @changed="refresh"
         />
-        <OfficePart v-bind="path" :state="own.state" :filing="filing" :acts="acts" @changed="refresh" />
+        <OfficePart
+          v-bind="path"
+          :state="own.state"
+          :counted-at="own.periods.find(({ period }) => period === 'filing')?.began"
+          :filing="filing"
+          :acts="acts"
+          @changed="refresh"
+        />
       </div>
       <div v-if="counted" class="grid filing-folds">
         <FoldPart :icon="Files" :title="say(T.attached)" :hint="say(T.attachedHint)">

@@ -15,7 +15,14 @@ import FilesButton from './FilesButton.vue';
 import { findLastStep } from './verdict.ts';
 import { EVENTS, T, type OfficeEvent } from './words.ts';
 
-const { community, poll, state, filing } = defineProps<{ community: string; poll: string; state: string; filing: Schema<'Filing'>; acts: boolean }>();
+const { community, poll, state, filing } = defineProps<{
+  community: string;
+  poll: string;
+  state: string;
+  countedAt: string | undefined;
+  filing: Schema<'Filing'>;
+  acts: boolean;
+}>();
 const emit = defineEmits<{ changed: [] }>();
 const path = { community, poll };
 const last = computed(() => findLastStep(filing.dealings));
@@ -62,6 +69,7 @@ async function remove(): Promise<void> {
             ><AppIcon :icon="X" /></button
           >
         </p>
+        <p v-if="own.before_count && state !== 'filed'" class="note warn">{{ say(T.beforeCount) }}</p>
         <p class="soft small" lang="zh-CN">{{ own.office }}</p>
         <p v-if="own.text" class="text" :class="{ 'note warn': isSetback(own) }" lang="zh-CN">{{ own.text }}</p>
       </li>
@@ -80,6 +88,7 @@ async function remove(): Promise<void> {
         v-bind="path"
         :heading="say(recording.heading)"
         :events="recording.events"
+        :counted-at="countedAt"
         :known-office="filing.dealings[filing.dealings.length - 1]?.office ?? ''"
         @close="recording = undefined"
         @done="showRecorded"

@@ -13,9 +13,9 @@ export interface Verdict {
   readonly isDue: boolean;
 }
 
-/** The last submission or decision. A request for another paper changes neither. */
+/** The last submission or decision. A request for another paper changes neither, nor does a record with an impossible day. */
 export const findLastStep = (dealings: readonly Schema<'DealingShown'>[]): Schema<'DealingShown'> | undefined =>
-  dealings.filter(({ event }) => event !== 'asked').pop();
+  dealings.filter(({ event, before_count: isMisdated }) => event !== 'asked' && !isMisdated).pop();
 
 const SIGN = said('打印，签字，拍照上传。', 'Print, sign and upload them.');
 const HAND_IN = said('下载备案包，交上去以后在这里记下。', 'Download the bundle, hand it in, and record that here.');

@@ -126,7 +126,7 @@ export function buildMenu(view: Viewpoint): MenuEntry[] {
     const tabs = found.map((tab) => ({
       ...tab,
       lit: tab.path === litTab,
-      tasks: waiting.filter((task) => isHere(task) && findTabOfTask(task) === tab.path).length,
+      tasks: tab.path === TODAY ? 0 : waiting.filter((task) => isHere(task) && findTabOfTask(task) === tab.path).length,
     }));
     const first = tabs.find(({ path }) => path === opens?.tab && opens.states.includes(view.poll?.state ?? '')) ?? tabs[0];
     if (!first) return [];
@@ -134,6 +134,7 @@ export function buildMenu(view: Viewpoint): MenuEntry[] {
     const [other] = !view.screen && first.path !== TODAY && !waiting.some(isHere) ? waiting : [];
     const to = other ? linkTo(findTabOfTask(other), view.community, other.poll) : first.to;
     const shown = paths.includes('nominations') && view.poll?.elects === false ? said('表决事项', 'Ballot') : name;
-    return [{ name: shown, icon, group, to, lit, tasks: waiting.length, tabs }];
+    // 今天 lists the tasks of all entries, so a count of only its own would contradict its list.
+    return [{ name: shown, icon, group, to, lit, tasks: first.path === TODAY ? 0 : waiting.length, tabs }];
   });
 }

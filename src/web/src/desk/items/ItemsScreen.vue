@@ -96,7 +96,9 @@ async function done(): Promise<void> {
               </template>
               <p v-else>{{ say(majorityOf(subjectOf(item))) }}</p>
               <div v-if="lacksText(item) && changeable" class="panel warn">{{ say(T.document) }}</div>
-              <div v-else-if="isModel(item) && changeable" class="panel warn small">{{ say(T.isModel) }}</div>
+              <div v-else-if="isModel(item) && changeable" class="panel warn small"
+                >{{ say(T.isModel) }}{{ item.type === 'matter' && item.subject === 'rules_of_procedure' ? say(T.evidenceClause) : '' }}</div
+              >
               <details v-if="item.text">
                 <summary>{{ say(T.whole) }}</summary>
                 <div class="full-text" lang="zh-CN">{{ item.text }}</div>

@@ -136,7 +136,7 @@ const alternateChoices = computed(() => withOwn(upTo(alternates(question.value.s
     <p v-if="gaps.length > 0" class="panel warn">{{ say(gapsSaid(gaps)) }}</p>
     <p v-if="model">
       <button v-if="!question.text.trim()" type="button" class="small-button" @click="question.text = model">{{ say(T.useModel) }}</button>
-      <small class="soft">{{ ' ' }}{{ say(T.modelNote) }}</small>
+      <small class="soft">{{ ' ' }}{{ say(T.modelNote) }}{{ question.subject === 'rules_of_procedure' ? say(T.evidenceClause) : '' }}</small>
     </p>
     <FoldPart v-if="subject?.document" :title="say(T.itemAnnexes)" :open="question.annexes.length > 0">
       <AnnexField v-model="question.annexes" :wrong="wrong" />

@@ -30,9 +30,10 @@ export const T = {
   ballot: said('看业主看到的选票', 'See the ballot as owners will'),
   document: said('还没有附上全文。业主要先看到全文，才好表决。', 'The full text is missing. Owners have to read it before they decide.'),
   isModel: said(
-    '全文还是范本的原文。请按本小区的情况改，并请律师或街道看一遍。议事规则里关于证据文件的约定只是草稿，要请律师看。',
-    'The text is still the model. Adapt it, and have a lawyer or the street office read it. The clause on evidence files in the rules of procedure is a draft for a lawyer.',
+    '全文还是范本的原文。请按本小区的情况改，并请律师或街道看一遍。',
+    'The text is still the model. Adapt it, and have a lawyer or the street office read it.',
   ),
+  evidenceClause: said('其中关于证据文件的约定只是草稿，要请律师看。', ' Its clause on evidence files is a draft for a lawyer.'),
   whole: said('看全文', 'The full text'),
   unreachable: said(
     '怎么改：请组长在“进度”里退回到“准备中”，再到“全部规则”，把“怎么选候选人”改成对每人投同意、反对、弃权。',
@@ -79,8 +80,8 @@ export const T = {
   fullDocument: said('全文', 'Full text'),
   useModel: said('用范本起草', 'Start from a model text'),
   modelNote: said(
-    '范本只是草稿，不是法律意见。请按本小区情况修改，并请律师或街道审阅。议事规则里关于证据文件的约定，要请律师看。',
-    'The model is a draft in Chinese, not legal advice. Adapt it to the estate, and have a lawyer or the street office read it. The clause on evidence files is for a lawyer to check.',
+    '范本只是草稿，不是法律意见。请按本小区情况修改，并请律师或街道审阅。',
+    'The model is a draft in Chinese, not legal advice. Adapt it to the estate, and have a lawyer or the street office read it.',
   ),
   fullHint: said('业主点“看全文”就能看到。可以从 Word 里复制、粘贴。', 'Owners see it when they choose “The whole text”. You can paste it from Word.'),
   scope: said('选什么', 'What is elected'),

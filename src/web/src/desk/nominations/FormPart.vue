@@ -55,7 +55,7 @@ function allNo(): void {
       class="inline answer"
       :label="say(STATEMENTS[name])"
       :choices="yesNo"
-      :wrong="wrong[`statements/${name}`]"
+      :wrong="form.statements[name] ? undefined : wrong[`statements/${name}`]"
     />
     <h2>{{ say(T.signatures) }}</h2>
     <TickField v-model="form.pledged" :wrong="wrong['pledged']">{{ say(T.pledged) }}</TickField>

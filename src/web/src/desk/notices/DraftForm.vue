@@ -160,9 +160,16 @@ function needsSecondLook(): boolean {
   const isDoubtful = value.warnings.length > 0 || value.kind === 'group_formed' || namesPreparatoryGroup({ convener, contact: value.parts });
   return isChanged || isDoubtful || findPart(value.parts, 'date') !== today.value;
 }
+/** What was typed, with its gaps. Saving fills them in for good, and whoever goes back to change one needs its field again. */
+let unsaved = '{}';
+function goBack(): void {
+  freezing.value = false;
+  Object.assign(typed.fields, JSON.parse(unsaved));
+}
 const check = ({ detail: clicks }: MouseEvent): Promise<void> =>
   send(async () => {
     const asks = needsSecondLook() || clicks > 1;
+    unsaved = JSON.stringify({ fields: typed.fields.fields, values: typed.fields.values });
     await store();
     lacking.value = saved.value.value.missing.length > 0;
     if (lacking.value) {
@@ -278,7 +285,7 @@ const discard = (): Promise<void> =>
     </div>
   </div>
 
-  <FreezeDialog v-if="freezing" :path="path" :own="saved" :convener="convener" @close="freezing = false" @done="frozen" />
+  <FreezeDialog v-if="freezing" :path="path" :own="saved" :convener="convener" @close="goBack" @done="frozen" />
   <DialogFrame v-if="discarding" :heading="say(T.discard)" @close="discarding = false">
     <p>{{ say(T.discardAsk) }}</p>
     <FormProblem :problem="problem" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** 受托人与开票准备: the steps between the announcement and the voting as a list, with one next button. */
 import { Check } from 'lucide';
-import { computed, ref } from 'vue';
+import { computed, ref, useTemplateRef, watch } from 'vue';
 import { useRouter } from 'vue-router';
 import { said } from '../../audit/said.ts';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -59,6 +59,9 @@ const needsLinks = computed(() => leads.value && asked.value?.trustees?.messages
 const next = computed(
   () => steps.value.find(({ name, standing }) => standing === 'now' || (name === 'keys' && standing === 'waits' && needsLinks.value))?.name,
 );
+const list = useTemplateRef<HTMLOListElement>('list');
+// The steps that are done can push the next one's button out of the window.
+watch(list, (shown) => shown?.querySelector('.current > .main')?.scrollIntoView({ block: 'nearest' }), { flush: 'post' });
 const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'SlipsOfStair'>) => number): number =>
   stairs.reduce((all, stair) => all + of(stair), 0);
 </script>
@@ -81,7 +84,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
     </template>
     <p v-if="before && !leads" class="soft">{{ say(T.chairActs) }}</p>
 
-    <ol class="card steps">
+    <ol ref="list" class="card steps">
       <li
         v-for="({ name, standing }, index) in steps"
         :key="name"

@@ -19,14 +19,19 @@ import { ENVELOPES, SEALS, T } from './words.ts';
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const { params, asked, isTeller } = usePapers(community, poll);
 const boxes = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/boxes', { params })));
-const { verdicts, stuck, sendWaiting, add } = useScans(params.path, async () => {
+const confirmed = computed(() => (boxes.value?.takes_entries ? boxes.value.seals.filter(({ tellers }) => tellers.length > 1) : []));
+async function readAgain(): Promise<void> {
   await Promise.all([asked.again(), (boxes.value?.takes_entries === true || !boxes.value?.emptied_afterwards) && boxes.again()]);
-});
+}
+async function findOnlyBox(): Promise<string | undefined> {
+  await boxes.again();
+  return confirmed.value.length === 1 ? confirmed.value[0]?.box : undefined;
+}
+const { verdicts, stuck, sendWaiting, add } = useScans(params.path, readAgain, findOnlyBox);
 
 const id = useId();
 const input = useTemplateRef<HTMLInputElement>('input');
 const [handing, serial, envelope] = [ref(false), ref(''), ref<Schema<'EnvelopeSeen'>>('sound')];
-const confirmed = computed(() => (boxes.value?.takes_entries ? boxes.value.seals.filter(({ tellers }) => tellers.length > 1) : []));
 const box = ref('');
 // The box that is being emptied stays chosen until all its envelopes count.
 watch(confirmed, (all) => {

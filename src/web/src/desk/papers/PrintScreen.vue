@@ -15,6 +15,7 @@ import SheetView from '../parts/SheetView.vue';
 import TestPage from '../parts/TestPage.vue';
 import { readSlips } from '../voting/stairs.ts';
 import { nameStair } from '../words.ts';
+import { loadWork } from '../work.ts';
 import BalancePart from './BalancePart.vue';
 import { usePapers } from './papers.ts';
 import { STATES, T } from './words.ts';
@@ -50,7 +51,7 @@ async function issue(body: Schema<'NewIssue'>): Promise<boolean> {
 
 async function show(body: Schema<'VotersAsked'>): Promise<void> {
   sheet.value = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/papers/forms', { params, body, parseAs: 'text' }));
-  await asked.again();
+  await Promise.all([asked.again(), loadWork()]);
 }
 
 const printStair = ({ building, stair, voters }: Schema<'SlipsOfStair'> & { voters: number }): Promise<void> =>

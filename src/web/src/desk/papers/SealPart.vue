@@ -81,6 +81,7 @@ const beginAnew = (): Promise<void> =>
           <p>{{ say(T.photosFirst) }}</p>
           <TickField v-model="sealsWithoutPhotos">{{ say(T.withoutPhotos) }}</TickField>
         </div>
+        <p v-if="papers.scan && seen === papers.scan">{{ say(T.scanSaved) }}</p>
         <p v-if="papers.scan" class="actions">
           <button type="button" class="button" :class="{ main: seen !== papers.scan }" :disabled="sending" @click="look">{{ say(T.lookAtScan) }}</button>
           <button

@@ -1,13 +1,23 @@
 <script setup lang="ts">
 /** What became of the last envelope, large enough to be read from the scanner. */
+import { useTemplateRef, watch } from 'vue';
 import { say } from '../../base/lang.ts';
 import type { Verdict } from './scans.ts';
 
-defineProps<{ verdict: (Verdict & { readonly serial: string }) | undefined }>();
+const { verdict } = defineProps<{ verdict: (Verdict & { readonly serial: string }) | undefined }>();
+const line = useTemplateRef<HTMLElement>('line');
+// A refusal that lies below the window would lose its envelope.
+watch(
+  () => verdict,
+  (shown) => {
+    if (shown?.good === false) line.value?.scrollIntoView({ block: 'nearest' });
+  },
+  { flush: 'post' },
+);
 </script>
 
 <template>
-  <div role="status">
+  <div ref="line" role="status">
     <p v-if="verdict" class="panel verdict" :class="verdict.good ? 'good' : 'bad'">
       <strong>{{ verdict.good ? '✓' : '✗' }} {{ say(verdict.word) }}</strong>
       {{ verdict.flat && say(verdict.flat) }} {{ verdict.serial }} {{ verdict.advice && say(verdict.advice) }}

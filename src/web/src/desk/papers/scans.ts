@@ -31,7 +31,8 @@ export interface Verdict {
 /** Verdicts that stay on the screen. */
 const SHOWN = 50;
 
-export function useScans(path: { community: string; poll: string }, recorded: () => Promise<void>) {
+/** `findOnlyBox` reads the boxes anew, and names the confirmed one if there is just one. */
+export function useScans(path: { community: string; poll: string }, recorded: () => Promise<void>, findOnlyBox?: () => Promise<string | undefined>) {
   const { fields } = useDraft<{ waiting: Scan[] }>(`scans/${path.poll}/${session.me?.id}`, { waiting: [] });
   const verdicts = shallowRef<readonly (Scan & Verdict)[]>([]);
   const sending = ref(false);
@@ -53,6 +54,11 @@ export function useScans(path: { community: string; poll: string }, recorded: ()
     } catch (reason) {
       const { code, status, message } = asRefused(reason);
       if (code === 'offline' || status === 429 || status >= 500) return undefined;
+      // The second teller may have confirmed the box since this page read it.
+      const onlyBox = code === 'enter_by_two' && !box && envelope ? await findOnlyBox?.() : undefined;
+      if (onlyBox && envelope) return judge({ serial, envelope, box: onlyBox, key: `${key}-box` });
+      // The service's words cover the count sheet too, and whoever printed the papers often means to hand this one out.
+      if (code === 'paper_same_hand' && envelope) return { good: false, word: T.refused, advice: T.sameHand };
       const wasRecorded = code === 'paper_returned';
       // A box also holds the envelopes that were recorded before they went in.
       return { good: wasRecorded && Boolean(box), word: wasRecorded ? T.recordedBefore : T.refused, advice: said(message, message) };

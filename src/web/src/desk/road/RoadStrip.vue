@@ -33,6 +33,8 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Said | unde
   const plannedDay = state === 'closed' ? stage?.until : stage?.from;
   const date = state === 'filed' ? filingDay : plannedDay;
   if (date === undefined) return undefined;
+  // The papers can be due before the result is final. Behind 生效 that day would read as a mistake; the calendar has it in its place.
+  if (state === 'filed' && !brief && progress.road.plan.some((one) => one.state === 'final' && one.from > date)) return undefined;
   const named = short(nameDay(dayFrom(date)));
   if (stage?.provisional) return said(`暂定${named.zh}`, `${named.en}?`);
   return state === 'filed' ? said(`${named.zh}前`, `by ${named.en}`) : aboutDay(named);

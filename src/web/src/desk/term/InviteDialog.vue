@@ -46,11 +46,8 @@ const linkAccount = ({ id, name, unit, in_doubt }: Member): Promise<void> =>
 </script>
 
 <template>
-  <DialogFrame
-    :heading="say(member ? describeInvitation(member.name) : T.inviteCaretaker)"
-    :hint="say(member ? T.inviteHint : T.caretakerHint)"
-    @close="$emit('close')"
-  >
+  <DialogFrame :heading="say(member ? describeInvitation(member.name) : T.inviteCaretaker)" @close="$emit('close')">
+    <p>{{ say(member ? T.inviteHint : T.caretakerHint) }}</p>
     <LinkCard
       v-if="invitation"
       :link="invitation.link"

@@ -29,7 +29,7 @@ export const findMember = (term: Term, id: string | undefined): Member | undefin
 /** The dialog in which a task of the service is done, if it has one on this screen. */
 export function findTaskAction({ kind, member: id }: Schema<'EstateTask'>, term: Term): Action | undefined {
   const member = findMember(term, id);
-  if (kind === 'first_meeting' || kind === 'enter_offices' || kind === 'correct_term') return { kind: 'offices' };
+  if (kind === 'first_meeting' || kind === 'enter_offices' || kind === 'choose_deputy' || kind === 'correct_term') return { kind: 'offices' };
   if (kind === 'hand_over') return { kind: 'hand_over' };
   if (kind === 'term_ended' || kind === 'invite_caretaker') return { kind: 'caretaker' };
   if (kind === 'elect_anew' || kind === 'begin_renewal') return { kind: 'renewal' };

@@ -23,7 +23,13 @@ const isNew = computed(() => list.tasks.some(({ kind }) => ['chair_missing', 'ro
   <p v-if="estate.roles.length === 0 && list.tasks.length === 0" class="empty">{{ say(T.onlyOperator) }}</p>
   <template v-else>
     <TaskCard :estate="estate" :tasks="listTasks(estate)" />
-    <RunningCards v-if="list.polls.length + list.lists.length > 0" :community="estate.community" :polls="list.polls" :lists="list.lists" />
+    <RunningCards
+      v-if="list.polls.length + list.lists.length + list.meetings.length > 0"
+      :community="estate.community"
+      :polls="list.polls"
+      :lists="list.lists"
+      :meetings="list.meetings"
+    />
     <p v-else-if="!isNew && estate.roles.length > 0" class="soft"
       >{{ say(T.noPoll) }} <RouterLink v-if="mayOpen('filed', rolesIn(estate))" :to="linkTo('filed', estate.community)">{{ say(T.toFiled) }}</RouterLink></p
     >

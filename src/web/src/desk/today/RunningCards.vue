@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 正在进行: a small card for each poll and each list that is under way. */
+/** 正在进行: a small card for each poll, list and meeting of the committee that is under way. */
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
@@ -10,11 +10,17 @@ import { PURPOSES } from '../lists/words.ts';
 import { listed } from '../words.ts';
 import { T } from './words.ts';
 
-const { polls, lists } = defineProps<{ community: string; polls: readonly Schema<'RunningPoll'>[]; lists: readonly Schema<'RunningList'>[] }>();
+const { polls, lists, meetings } = defineProps<{
+  community: string;
+  polls: readonly Schema<'RunningPoll'>[];
+  lists: readonly Schema<'RunningList'>[];
+  meetings: readonly Schema<'RunningMeeting'>[];
+}>();
 const summarize = () =>
   listed([
     ...(polls.length > 0 ? [said(`${polls.length} 次表决`, `votes: ${polls.length}`)] : []),
     ...(lists.length > 0 ? [said(`${lists.length} 项征集`, `lists: ${lists.length}`)] : []),
+    ...(meetings.length > 0 ? [said(`${meetings.length} 次业委会会议`, `meetings: ${meetings.length}`)] : []),
   ]);
 </script>
 
@@ -35,10 +41,14 @@ const summarize = () =>
         </template>
       </RouterLink>
     </div>
-    <div v-if="lists.length > 0" class="grid">
+    <div v-if="lists.length + meetings.length > 0" class="grid">
       <RouterLink v-for="list in lists" :key="list.id" class="card" :to="linkTo(`lists/${list.id}`, community)">
         <p class="row"><b class="grow" lang="zh-CN">{{ list.title }}</b><span class="tag">{{ say(PURPOSES[list.kind]) }}</span></p>
         <small>{{ say(list.note) }}</small>
+      </RouterLink>
+      <RouterLink v-for="meeting in meetings" :key="meeting.id" class="card" :to="linkTo(`meetings/${meeting.id}`, community)">
+        <p class="row"><b class="grow" lang="zh-CN">{{ meeting.title }}</b><span class="tag">{{ say(meeting.tag) }}</span></p>
+        <small lang="zh-CN">{{ meeting.note }}</small>
       </RouterLink>
     </div>
   </section>

@@ -9,7 +9,7 @@ import { isDue, tasksOf } from '../work.ts';
 import DoneTasks from './DoneTasks.vue';
 import TaskLines from './TaskLines.vue';
 import type { TaskLine } from './tasks.ts';
-import { countOthers, countUrgentFirst, T } from './words.ts';
+import { countOthers, countTasks, T } from './words.ts';
 
 const { estate, tasks } = defineProps<{
   estate: Schema<'CommunityWork'>;
@@ -19,7 +19,7 @@ const { estate, tasks } = defineProps<{
 }>();
 const own = computed(() => tasks.filter(({ task }) => task.mine));
 const others = computed(() => tasks.filter(({ task }) => !task.mine && task.urgency !== 'optional'));
-const hasDue = computed(() => own.value.some(({ task }) => isDue(task)));
+const dueCount = computed(() => own.value.filter(({ task }) => isDue(task)).length);
 const done = computed(() => tasksOf(estate)?.done ?? []);
 const showsDone = ref(false);
 </script>
@@ -28,13 +28,13 @@ const showsDone = ref(false);
   <section class="card task-card">
     <header>
       <h2>{{ say(T.tasks) }}</h2>
-      <p v-if="own.length > 1">{{ say(countUrgentFirst(own.length)) }}</p>
+      <p v-if="own.length > 1">{{ say(countTasks(dueCount, own.length - dueCount, poll !== undefined)) }}</p>
       <button v-if="done.length > 0" type="button" class="task-more end" :aria-expanded="showsDone" @click="showsDone = !showsDone"
         >{{ say(T.done) }}<AppIcon :icon="ChevronDown" /></button
       >
     </header>
     <DoneTasks v-if="showsDone && done.length > 0" :community="estate.community" :done="done" />
-    <TaskLines v-if="own.length > 0" :tasks="own" :is-first-large="!poll && hasDue" :poll="poll" />
+    <TaskLines v-if="own.length > 0" :tasks="own" :is-first-large="!poll && dueCount > 0" :poll="poll" />
     <p v-else class="empty"><AppIcon :icon="CircleCheck" />{{ say(poll ? T.nothingElse : T.nothing) }}</p>
     <details v-if="others.length > 0" class="others-tasks" :open="own.length === 0">
       <summary>{{ say(countOthers(others.length)) }}</summary>

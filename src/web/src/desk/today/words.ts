@@ -49,7 +49,13 @@ export const goFirst = (stairs: number, people: number): Said =>
   said(`先去最要紧的 ${stairs} 个单元，那里还有 ${people} 人没有投。`, `Stairs to visit first: ${stairs}. Not voted there: ${people}.`);
 export const groupUntil = (day: Said): Said =>
   said(`筹备期限是 ${day.zh}，投票最好在这天以前截止`, `The preparatory group has until ${day.en}: best end the voting by then`);
-export const countUrgentFirst = (tasks: number): Said => said(`${tasks} 件，急的在前`, `${tasks}, most urgent first`);
+/** Badges count only the tasks that are due, so the others are named apart. `isRest` says that the first task has a card of its own. */
+export function countTasks(due: number, unhurried: number, isRest: boolean): Said {
+  if (due === 0) return said(`${unhurried} 件，都不急`, `${unhurried}, none urgent`);
+  const { zh, en } = isRest ? said(`还有 ${due} 件`, `${due} more`) : said(`${due} 件`, String(due));
+  if (unhurried === 0) return said(`${zh}，急的在前`, `${en}, most urgent first`);
+  return said(`${zh}，急的在前；另有 ${unhurried} 件不急`, `${en}, most urgent first; and ${unhurried} in no hurry`);
+}
 export const countOthers = (tasks: number): Said => said(`等别人办的 ${tasks} 件`, `Waiting for others: ${tasks}`);
 
 export function nameDoers(roles: readonly Role[]): Said {

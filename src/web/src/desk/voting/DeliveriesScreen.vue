@@ -95,6 +95,7 @@ function record(): void {
           <p>{{ say(N.slips(slips, delivered)) }}</p>
         </header>
         <ShareMeter :part="delivered" :whole="slips" />
+        <p v-if="undelivered.value !== undefined && undelivered.value < slips - delivered">{{ say(T.reachedOtherwise) }}</p>
         <p v-if="hasEnded">{{ say(T.deliveriesEnded) }}</p>
         <p v-else-if="delivered < slips" class="hint">{{ say(T.notWhoVoted) }}</p>
         <p v-if="reminds">{{ say(T.remindHow) }} <RouterLink :to="linkTo('turnout', community, poll)">{{ say(T.toStairs) }}</RouterLink></p>

@@ -126,6 +126,7 @@ const savePhoto = (door: Door, visit: string): Promise<void> =>
           </tr>
         </tbody>
       </table>
+      <p v-if="!hasEnded && rows.some((door) => judgeDoor(door) === 'wants_paper')" class="hint">{{ say(D.paperWay) }}</p>
     </section>
   </AskedPart>
   <SheetView v-if="sheet" :html="sheet.html" :name="say(sheet.name)" @close="sheet = undefined" />

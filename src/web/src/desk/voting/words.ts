@@ -11,6 +11,10 @@ export const T = {
   how: said('怎么送到的', 'How'),
   noteDelivery: said('记下已送达', 'Note the delivery'),
   undelivered: said('没有送达记录的', 'no delivery on record'),
+  reachedOtherwise: said(
+    '已经领到纸质选票的、已经公告送达的，不算没有送到。',
+    'Homes that have a paper ballot, or were named in a public notice, count as reached.',
+  ),
   notWhoVoted: said(
     '这里只看登记过的送达，不显示谁投了票。已经投票的业主，送达也要登记。',
     'This shows recorded deliveries, never who has voted. Record the delivery also for owners who have.',
@@ -144,6 +148,10 @@ export const D = {
   register: said('送达登记表', 'Register of deliveries'),
   notice: said('起草送达公告', 'Draft the public notice'),
   care: said('要处理的', 'To see to'),
+  paperWay: said(
+    '要纸质选票的：由计票人在“印发纸质选票”里印好，送到业主手里，再在“收票台”登记为“交给业主的票”。',
+    'For a paper ballot, a teller prints it under “Print paper ballots”, has it brought to the owner, and records that at the envelope desk.',
+  ),
   visits: said('上门记录', 'Visits'),
   photo: said('照片', 'Photo'),
   wrong: said('这条记错了', 'This one is wrong'),

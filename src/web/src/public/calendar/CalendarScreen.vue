@@ -28,7 +28,10 @@ const W = {
   open: said('期限未到', 'not yet due'),
   past: said('期限已过', 'past'),
   handIn: said('以材料交到街道的那天为准；准予备案以后，这里才显示是否按期。', 'The day of handing in counts. Whether it was in time shows here once the filing is accepted.'),
-  handedIn: said('以材料交到街道的那天为准。下面“备案”的日期，是街道答复以后登记的日期。', 'The day of handing in counts. The filing’s date below is when the office’s answer was entered.'),
+  handedIn: said(
+    '以材料交到街道的那天为准。这一天是工作人员自己填的，系统无法核实，有疑问请问街道。下面“备案”的日期，是街道答复以后登记的日期。',
+    'The day of handing in counts. The staff entered that day, and this service cannot check it; the office can. The filing’s date below is when the office’s answer was entered.',
+  ),
   met: said('已按期完成', 'done in time'),
   missed: said('逾期完成', 'done late'),
   notHung: said('公告还没有贴齐，从最后一处贴出那天起算。', 'Its notice does not hang at all places yet; the period begins when it hangs at the last one.'),

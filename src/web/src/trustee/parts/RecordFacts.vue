@@ -27,7 +27,7 @@ const facts = computed((): Said[] => {
     said(`参加表决：${took}`, `Turnout: ${took}`),
     said(`计入的电子选票 ${log.counting} 张，纸质选票 ${log.papers} 张`, `Ballots that count: ${log.counting} electronic, ${log.papers} on paper`),
     said(
-      `作废的电子选票 ${voids.length} 张（作废的纸质选票不在其中，见计票表）`,
+      `作废的电子选票 ${voids.length} 张（作废的纸质选票不在其中，见计票单）`,
       `Electronic ballots declared void: ${voids.length} (void papers are on the tellers’ sheet)`,
     ),
     ...(losses.length > 0 || lostVotes
@@ -42,6 +42,10 @@ const DOUBT = said(
   '参加表决的人数和面积，应当和网上公开页“多少人投了票”里的一样。对不上就先不要往下做，问问其他受托人，或者街道、社区。',
   'The people and the area that took part should be those under “How many have voted” on the public page. If not, stop and ask the other trustees or the subdistrict office.',
 );
+const GO_ON = said(
+  '合计依法必须公布：人数和面积对得上，就可以往下做。请不要对外说哪一户是怎么投票的。',
+  'The law requires the totals: if people and area agree, go on. Tell nobody in which way a home voted.',
+);
 </script>
 
 <template>
@@ -52,6 +56,7 @@ const DOUBT = said(
   </div>
   <p>{{ say(DOUBT) }} <a v-if="link" :href="`/p/${board?.poll}#/turnout`" target="_blank" rel="noopener">{{ say(T.result) }}</a></p>
   <p v-for="(warning, at) in exposure" :key="at" class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(warning) }}</p>
+  <p v-if="exposure.length > 0">{{ say(GO_ON) }}</p>
   <FoldPart :title="say(T.kept)" :icon="ShieldCheck">
     <p v-if="held.length === 0">{{ say(T.noneKept) }}</p>
     <FilePick :label="T.takeKept" @files="takeFiles" />
