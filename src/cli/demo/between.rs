@@ -16,7 +16,30 @@ const ACCOUNTS: &[u8] = include_bytes!("accounts.png");
 
 /// Fills the page of the estate that votes. It has no committee yet, so its preparatory group signs.
 pub(super) fn fill_page(stage: &Stage<'_>) -> Result<(), Unusable> {
-    post_all(stage, stage.chair()?, &stage.community, "preparatory_group")
+    let pass = sign_in_owner(stage)?;
+    let survey = post_all(stage, stage.chair()?, &stage.community, "preparatory_group", &pass)?;
+    let answer = json!({ "id": "0".repeat(32), "answers": [0] });
+    post_as_owner(stage, &stage.community, &format!("lists/{survey}/own"), &pass, &answer)?;
+    // A phone gets one code a minute, and the visitor may ask for this owner's at once.
+    stage.until(stage.now()?.saturating_add(61_000))
+}
+
+/// Returns the pass of the owner whose 我家 the demo shows. The pages name the same one (`src/web/src/demo/home.ts`).
+fn sign_in_owner(stage: &Stage<'_>) -> Result<String, Unusable> {
+    let (unit, name, phone) = (json!({ "building": "3", "stair": "2", "room": "102" }), "叶德怡", "19900003726");
+    let path = format!("{}/owner", stage.community.replace("v1/", "v1/public/"));
+    let earlier = outbox::codes(stage.client, phone)?.len();
+    let sent = stage.client.post(&format!("{path}/code"), &json!({ "unit": unit, "name": name }), None)?;
+    let code = stage.waits(|| Ok(outbox::codes(stage.client, phone)?.into_iter().nth(earlier)))?;
+    let proof = json!({ "unit": unit, "name": name, "challenge": text(&sent, "challenge"), "code": code });
+    Ok(text(&stage.client.post(&format!("{path}/pass"), &proof, None)?, "secret"))
+}
+
+/// With an empty `pass`, as any visitor.
+fn post_as_owner(stage: &Stage<'_>, community: &str, rest: &str, pass: &str, body: &Value) -> Result<Value, Unusable> {
+    let (path, body) = (format!("{}/{rest}", community.replace("v1/", "v1/public/")), body.to_string());
+    let answer = stage.client.ask("POST", &path, &[("Yepiao-Secret", pass)], Some(("application/json", body.as_bytes())))?;
+    Ok(stage.client.json(&answer)?)
 }
 
 /// Founds a small estate next door. It elected its committee a year ago, which the estate of a first election cannot show.
@@ -49,7 +72,7 @@ pub(super) fn found_neighbour(stage: &Stage<'_>, password: &str) -> Result<(), U
     let seat = list(&term, "members").first().map(|member| text(member, "id")).unwrap_or_default();
     let own_seat = json!({ "name": NEIGHBOUR.name, "account": text(&director.get("api/v1/me")?.0, "id") });
     director.send("PUT", &format!("{community}/terms/{}/members/{seat}", text(&term, "id")), "", &own_seat)?;
-    post_all(stage, &director, &community, "owners_committee")?;
+    post_all(stage, &director, &community, "owners_committee", "")?;
     publish_lift_and_draft(&director, &community)?;
     hand_in_petition(stage, &community, owners.get(members.len()..).unwrap_or_default())?;
     found_street_office(stage, [&stage.community, &community])?;
@@ -63,10 +86,12 @@ fn today(stage: &Stage<'_>) -> Result<Date, Unusable> {
     Ok(day(stage.now()?).parse().unwrap_or_default())
 }
 
-fn post_all(stage: &Stage<'_>, chair: &Person<'_>, community: &str, signer: &str) -> Result<(), Unusable> {
+/// The holder of `pass` raises the issue. Returns the survey's id.
+fn post_all(stage: &Stage<'_>, chair: &Person<'_>, community: &str, signer: &str, pass: &str) -> Result<String, Unusable> {
     post_accounts(stage, chair, community, signer)?;
-    open_survey(chair, community, signer)?;
-    answer_issue(stage, chair, community)
+    let survey = open_survey(chair, community, signer)?;
+    answer_issue(stage, chair, community, pass)?;
+    Ok(survey)
 }
 
 fn post_accounts(stage: &Stage<'_>, chair: &Person<'_>, community: &str, signer: &str) -> Result<(), Unusable> {
@@ -83,7 +108,7 @@ fn post_accounts(stage: &Stage<'_>, chair: &Person<'_>, community: &str, signer:
 }
 
 /// It is still open when the tour has come to the result.
-fn open_survey(chair: &Person<'_>, community: &str, convener: &str) -> Result<(), Unusable> {
+fn open_survey(chair: &Person<'_>, community: &str, convener: &str) -> Result<String, Unusable> {
     let survey = json!({
         "purpose": "opinion", "title": "电动车充电棚建在哪里", "convener": convener, "days": 30,
         "text": "不少业主反映电动车没有地方充电。动工以前，先听听大家的意见。",
@@ -104,18 +129,19 @@ fn publish_lift_and_draft(chair: &Person<'_>, community: &str) -> Result<(), Unu
         "text": "第一条 地面车位先到先停，不得私装地锁。\n\n第二条 消防通道上不得停车。\n\n第三条 停车费归全体业主，每半年公布一次。",
     });
     publish_list(chair, community, &lift)?;
-    publish_list(chair, community, &draft)
-}
-
-fn publish_list(chair: &Person<'_>, community: &str, list: &Value) -> Result<(), Unusable> {
-    let id = text(&chair.post(&format!("{community}/lists"), list)?, "id");
-    chair.ask("POST", &format!("{community}/lists/{id}/publish"), "", None)?;
+    publish_list(chair, community, &draft)?;
     Ok(())
 }
 
-fn answer_issue(stage: &Stage<'_>, chair: &Person<'_>, community: &str) -> Result<(), Unusable> {
+fn publish_list(chair: &Person<'_>, community: &str, list: &Value) -> Result<String, Unusable> {
+    let id = text(&chair.post(&format!("{community}/lists"), list)?, "id");
+    chair.ask("POST", &format!("{community}/lists/{id}/publish"), "", None)?;
+    Ok(id)
+}
+
+fn answer_issue(stage: &Stage<'_>, chair: &Person<'_>, community: &str, pass: &str) -> Result<(), Unusable> {
     let issue = json!({ "name": "江昌", "room": "1栋1单元202", "contact": "0431-00000002", "text": "北门的路灯一个星期不亮了，晚上看不清台阶。" });
-    let raised = stage.client.post(&format!("{}/issues", community.replace("v1/", "v1/public/")), &issue, None)?;
+    let raised = post_as_owner(stage, community, "issues", pass, &issue)?;
     let path = format!("{community}/issues/{}", number(&raised, "number"));
     let (_, etag) = chair.get(&path)?;
     chair.send(

@@ -4,7 +4,7 @@ import { ask } from '../base/asked.ts';
 import { OFFICES } from '../base/committee.ts';
 import { lang, say } from '../base/lang.ts';
 import { ROLES } from '../desk/words.ts';
-import { beAuditor, beOwner, beStaff, loadPeople, restart, tour } from './tour.ts';
+import { beAuditor, beOwner, beOwnerAtHome, beStaff, loadPeople, restart, tour } from './tour.ts';
 import { T, TRY } from './words.ts';
 
 const people = ask(loadPeople);
@@ -16,6 +16,9 @@ const DIRECTOR = 'zhuren';
   <div class="demo-roles">
     <button type="button" @click="beOwner">
       <b>{{ say(T.owner) }}</b> <span>{{ say(tour.progress?.stage === 'voting' ? T.ownerVotes : T.ownerReads) }}</span>
+    </button>
+    <button type="button" @click="beOwnerAtHome">
+      <b>{{ say(T.home) }}</b> <span>{{ say(T.homeShows) }}</span>
     </button>
     <button type="button" @click="beAuditor">
       <b>{{ say(T.auditor) }}</b> <span>{{ say(tour.progress?.stage === 'result' ? T.auditorChecks : T.auditorCountsFirst) }}</span>

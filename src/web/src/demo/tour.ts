@@ -119,6 +119,12 @@ export const beOwner = (): Promise<void> =>
     return (await read<{ link: string }>('slips', {})).link;
   });
 
+export const beOwnerAtHome = (): Promise<void> =>
+  lead(T.opening, async ({ community }) => {
+    await (await import('./home.ts')).signInOwner(community);
+    return `/e/${community}#/me`;
+  });
+
 export const beChair = (): Promise<void> => lead(T.opening, (progress) => openDesk(progress.stage === 'result' ? resultScreen(progress) : ''));
 
 export const beStaff = ({ login, role }: Person): Promise<void> =>

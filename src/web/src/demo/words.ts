@@ -28,6 +28,8 @@ export const T = {
   owner: said('业主', 'owner'),
   ownerVotes: said('拿一张投票通知单，投一票', 'get a voting slip and cast a ballot'),
   ownerReads: said('投票已结束，看公开页', 'voting has closed: see the public page'),
+  home: said('我家', 'my home'),
+  homeShows: said('看一位业主的房屋、待办和回执', 'see an owner’s flats, tasks and receipts'),
   auditor: said('核对人', 'independent verifier'),
   auditorChecks: said('不用登录，重算一遍结果', 'recount the votes, no account needed'),
   auditorCountsFirst: said('先替您结束投票、计票，再核对', 'close voting, count, then verify the result'),

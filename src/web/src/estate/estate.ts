@@ -3,6 +3,10 @@ import type { Schema } from '../base/asked.ts';
 
 export type Estate = Schema<'PublicEstate'>;
 
+/** The polls in which owners can vote now. The one that ends first comes first. */
+export const listOpenPolls = ({ polls }: Estate): Estate['polls'] =>
+  polls.filter(({ state }) => state === 'open').sort((first, second) => (first.closes ?? '').localeCompare(second.closes ?? ''));
+
 /** The estate's id, taken from the page's URL. */
 export const estateId = location.pathname.split('/')[2] ?? '';
 

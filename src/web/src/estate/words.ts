@@ -1,16 +1,11 @@
 import { said, type Said } from '../audit/said.ts';
-import type { Tab } from './registry.ts';
-
-export const TAB_NAMES: Readonly<Record<Tab, Said>> = {
-  '': said('小区', 'Estate'),
-  votes: said('表决', 'Votes'),
-  board: said('公告', 'Notices'),
-  issues: said('议事', 'Issues'),
-};
 
 export const W = {
   back: said('返回', 'Back'),
-  tabsLabel: said('小区的各个栏目', 'Parts of the estate’s page'),
+  vote: said('去投票', 'Vote'),
+  checkBallot: said('查我的票', 'My ballot'),
+  changePhone: said('换手机号', 'New number'),
+  register: said('业主登记', 'Register as an owner'),
   all: said('全部', 'All'),
   unknownEstate: said('没有找到这个小区', 'There is no such estate'),
   unknownEstateHint: said(

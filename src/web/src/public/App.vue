@@ -3,10 +3,12 @@
 import { ChevronLeft } from 'lucide';
 import { computed, defineAsyncComponent, nextTick, ref, watch, type Component } from 'vue';
 import { wordsOf } from '../base/aloud.ts';
+import { head } from '../base/frame.ts';
 import { lang, say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import BrandMark from '../base/parts/BrandMark.vue';
 import PhoneFrame from '../base/parts/PhoneFrame.vue';
+import TabBar from '../base/parts/TabBar.vue';
 import { fullTitleOf, titleOf } from '../base/poll-title.ts';
 import HomeScreen from './home/HomeScreen.vue';
 import ProblemNote from '../base/parts/ProblemNote.vue';
@@ -60,7 +62,7 @@ watch(place, async (_, before) => {
 const title = computed(() => say(part.value ? PART_NAMES[part.value] : poll.value ? W.noPart : W.untitled));
 // WeChat puts the title on the card of a shared link.
 watch(
-  () => [part.value && title.value, poll.value ? fullTitleOf(poll.value) : say(W.untitled)].filter(Boolean).join(' · '),
+  () => [head.value?.title ? say(head.value.title) : part.value && title.value, poll.value ? fullTitleOf(poll.value) : say(W.untitled)].filter(Boolean).join(' · '),
   (text) => (document.title = text),
   { immediate: true },
 );
@@ -68,23 +70,32 @@ watch(
 const isHome = computed(() => poll.value !== undefined && !place.value.part);
 /** One notice leads back to all of them. */
 const back = computed(() => linkTo(part.value === 'notices' && place.value.more ? 'notices' : ''));
+/** A rehearsal's estate has no page that the tabs could lead to. */
+const showsTabs = computed(() => isHome.value && !poll.value?.rehearsal);
+
+function goBack(event: Event): void {
+  if (!head.value?.back) return;
+  event.preventDefault();
+  head.value.back();
+}
 
 keepFresh();
 </script>
 
 <template>
-  <PhoneFrame class="board" :reads="() => wordsOf(content)">
+  <PhoneFrame class="board" :class="{ 'with-tabs': showsTabs }" :reads="() => wordsOf(content)">
     <template #head>
-      <a v-if="place.part" class="tool back" :href="back"><AppIcon :icon="ChevronLeft" />{{ say(W.back) }}</a>
-      <b v-if="place.part" lang="zh-CN">{{ poll?.community_name }}</b>
+      <a v-if="place.part" class="tool back" :href="back" @click="goBack"><AppIcon :icon="ChevronLeft" />{{ say(W.back) }}</a>
+      <b v-if="head?.title">{{ say(head.title) }}</b>
+      <b v-else-if="place.part" lang="zh-CN">{{ poll?.community_name }}</b>
       <BrandMark v-else :name="poll?.community_name" />
     </template>
 
-    <main ref="content" class="tinted" :class="{ home: isHome }">
+    <main ref="content" :class="{ home: isHome, tinted: !head }">
       <HomeScreen v-if="poll && isHome" :poll="poll" />
       <template v-else>
-        <p v-if="poll" class="where small" lang="zh-CN">{{ titleOf(poll) }}</p>
-        <h1 tabindex="-1">{{ title }}</h1>
+        <p v-if="poll && !head" class="where small" lang="zh-CN">{{ titleOf(poll) }}</p>
+        <h1 v-if="!head" tabindex="-1">{{ title }}</h1>
         <component :is="SCREENS[part]" v-if="poll && part && shown" :key="`${part}/${place.more}`" :poll="poll" v-bind="reading.includes(part) ? { more: place.more } : {}" />
         <template v-else-if="poll">
           <p class="card">{{ say(W.noPartNext) }}</p>
@@ -103,5 +114,6 @@ keepFresh();
       <p v-if="isElsewhere">{{ say(W.allBeijing) }}</p>
       <p v-if="lang === 'en'">{{ say(W.original) }}</p>
     </footer>
+    <TabBar v-if="poll && showsTabs" current="votes" :page="`/e/${poll.community}`" />
   </PhoneFrame>
 </template>

@@ -198,7 +198,7 @@ it('the final sum is posted, and the estate’s page leads to each flat’s shar
   await page.getByRole('button', { name: '打印公告' }).waitFor();
 
   await new Reader(browser, program.url).visit(`/p/${stage.poll}`, USUAL_PHONE, async (phone) => {
-    await phone.getByRole('link', { name: /^小区主页/ }).click();
+    await phone.getByRole('link', { name: '小区', exact: true }).click();
     await phone.getByRole('link', { name: /^屋顶维修结算/ }).click();
     await phone.getByLabel('房号').fill('3-1-101');
     await presses(phone, '查分摊');

@@ -136,6 +136,18 @@ describe.runIf(hasDemo)('the demo', () => {
     await context.close();
   });
 
+  it('shows an owner’s home and a receipt from the switch of roles', async () => {
+    const { page, context } = await open(browser, `${demo.origin}/`, PHONE);
+    await page.getByRole('button', { name: '换角色' }).click();
+    await page.getByRole('button', { name: /^我家/ }).click();
+    await page.getByText('北门的路灯一个星期不亮了').waitFor();
+    expect(await page.innerText('main')).toMatch(/叶德怡[^]*投没投过，这里不显示[^]*车位[^]*我选了北门旁的空地/);
+    expect([await inSight(page.getByRole('link', { name: '去投票' })), await axeViolations(page)]).toEqual([1, []]);
+    await page.getByRole('link', { name: /回执$/ }).click();
+    await page.getByRole('link', { name: '保存回执图片' }).waitFor();
+    await context.close();
+  });
+
   it(
     'is walked in 25 clicks, also after an envelope, a void slip and an extension, and begins again',
     async () => {

@@ -91,6 +91,9 @@ struct EstatePoll {
     /// The poll's title. If only some buildings or stairs vote, their names follow.
     title: String,
     state: Phase,
+    /// When the voting begins. Missing until the date is announced.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    opens: Option<String>,
     /// When the voting ends. Missing until the date is announced.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
     closes: Option<String>,
@@ -130,6 +133,7 @@ fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
             id: poll.row.id.clone(),
             title: poll.title_with_extent(),
             state: poll.phase(),
+            opens: poll.course.announced().map(|announcement| to_rfc3339(announcement.opens)),
             closes: poll.course.ends().map(to_rfc3339),
             never_began: poll.has_lapsed(now),
         };

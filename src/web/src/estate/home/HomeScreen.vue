@@ -1,24 +1,31 @@
 <script setup lang="ts">
-/** The first screen: the committee, running polls and lists, and the latest notices, issues and accounts. */
+/** The first screen: what an owner can do now, the ways that are always open, and the latest notices, issues and accounts. */
+import { ChevronRight, Smartphone, SquarePen, Wrench } from 'lucide';
 import { computed, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
 import { count } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { linkTo } from '../../public/place.ts';
 import AccountsTable from '../board/AccountsTable.vue';
 import BoardLines from '../board/BoardLines.vue';
-import { path, type Estate } from '../estate.ts';
+import { listOpenPolls, path, type Estate } from '../estate.ts';
 import { toComponent } from '../lazy.ts';
-import { CARDS, type Loader } from '../registry.ts';
-import RunningPolls from '../votes/RunningPolls.vue';
+import type { Loader } from '../registry.ts';
 import { W } from '../words.ts';
+import PollCover from './PollCover.vue';
 
 const { estate } = defineProps<{ estate: Estate }>();
 const loadRestoreNote: Loader = () => import('../parts/RestoreNote.vue');
 const loadBoardWatch: Loader = () => import('../board/BoardWatch.vue');
+const loadRunning: Loader = () => import('../votes/RunningThings.vue');
+const loadCommittee: Loader = () => import('../committee/CommitteeLink.vue');
+const loadIssues: Loader = () => import('../issues/LatestIssues.vue');
+const loadPetitions: Loader = () => import('../petitions/PetitionsCard.vue');
+const openPoll = computed(() => listOpenPolls(estate)[0]);
 const latestEntries = ask(async () => {
   const { items } = await fetchJson(path('board?limit=5'));
   // An entry without a title was taken down, and would only take the place of one that can be read.
@@ -48,6 +55,7 @@ const sizeSentence = computed(() => {
 });
 
 const T = {
+  raise: said('报修、提问题', 'Report a fault or raise an issue'),
   latestEntries: said('最新公告', 'Latest notices'),
   accounts: said('公共收益', 'Common income'),
   changed: said('这一期的数字更正过，最初公布的见明细。', 'These figures were corrected. Details shows the first ones.'),
@@ -59,23 +67,28 @@ const T = {
 </script>
 
 <template>
-  <div class="cover">
+  <PollCover v-if="openPoll" :poll="openPoll" />
+  <div v-else class="cover">
     <h1 tabindex="-1" lang="zh-CN">{{ estate.name }}</h1>
     <p v-if="estate.address" lang="zh-CN">{{ estate.address }}</p>
     <p v-if="sizeSentence">{{ say(sizeSentence) }}</p>
   </div>
   <component :is="toComponent(loadRestoreNote)" v-if="estate.lost_periods" :estate="estate" about="estate" />
   <component :is="toComponent(loadBoardWatch)" />
-  <component :is="toComponent(card)" v-for="(card, index) in CARDS.committee" :key="index" :estate="estate" />
-  <RunningPolls :estate="estate" />
-  <component :is="toComponent(card)" v-for="(card, index) in CARDS.running" :key="index" :estate="estate" />
+  <component :is="toComponent(loadRunning)" :estate="estate" is-first-screen />
+  <div class="card lines">
+    <a class="go" href="#/issues/new"><AppIcon :icon="Wrench" /><span class="grow">{{ say(T.raise) }}</span><AppIcon :icon="ChevronRight" /></a>
+    <component :is="toComponent(loadCommittee)" />
+    <a class="go" href="#/phone"><AppIcon :icon="Smartphone" /><span class="grow">{{ say(W.changePhone) }}</span><AppIcon :icon="ChevronRight" /></a>
+    <a class="go" href="#/register"><AppIcon :icon="SquarePen" /><span class="grow">{{ say(W.register) }}</span><AppIcon :icon="ChevronRight" /></a>
+  </div>
   <section v-if="latestEntries.value?.items.length !== 0" class="card lines">
     <div class="card-head"><h2>{{ say(T.latestEntries) }}</h2><a class="quiet" :href="linkTo('board')">{{ say(W.all) }}</a></div>
     <AskedPart v-slot="{ value }" :asked="latestEntries">
       <BoardLines :lines="value.items" />
     </AskedPart>
   </section>
-  <component :is="toComponent(card)" v-for="(card, index) in CARDS.latest" :key="index" :estate="estate" />
+  <component :is="toComponent(loadIssues)" :estate="estate" />
   <section v-if="estate.last_accounts" class="card lines">
     <div class="card-head">
       <h2>{{ say(T.accounts) }}</h2>
@@ -85,5 +98,5 @@ const T = {
     <AccountsTable :period="estate.last_accounts.period" :accounts="estate.last_accounts.accounts" />
     <p v-if="estate.last_accounts.changed" class="small soft">{{ say(T.changed) }}</p>
   </section>
-  <component :is="toComponent(card)" v-for="(card, index) in CARDS.last" :key="index" :estate="estate" />
+  <component :is="toComponent(loadPetitions)" :estate="estate" />
 </template>

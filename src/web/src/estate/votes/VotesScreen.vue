@@ -6,12 +6,10 @@ import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import { TAB_NAMES } from '../../base/tabs.ts';
 import type { Estate } from '../estate.ts';
-import { toComponent } from '../lazy.ts';
-import { CARDS } from '../registry.ts';
-import { TAB_NAMES } from '../words.ts';
 import DecisionCard from './DecisionCard.vue';
-import RunningPolls from './RunningPolls.vue';
+import RunningThings from './RunningThings.vue';
 
 /** Kept small, because each decision needs its own request. */
 const DECISIONS_PER_PAGE = 5;
@@ -31,8 +29,7 @@ const T = {
 <template>
   <h1 tabindex="-1">{{ say(TAB_NAMES.votes) }}</h1>
   <p v-if="estate.polls.length === 0" class="card">{{ say(T.noVotes) }}</p>
-  <RunningPolls :estate="estate" />
-  <component :is="toComponent(card)" v-for="(card, index) in CARDS.votes" :key="index" :estate="estate" />
+  <RunningThings :estate="estate" />
   <DecisionCard v-for="poll in decidedPolls.slice(0, shownCount)" :key="poll.id" :poll="poll" />
   <button v-if="decidedPolls.length > shownCount" type="button" class="button" @click="shownCount += DECISIONS_PER_PAGE">{{ say(T.showMore) }}</button>
   <FoldPart v-if="cancelled.length > 0" :title="say(T.cancelled)">

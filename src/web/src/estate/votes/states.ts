@@ -1,12 +1,15 @@
-/** Labels for the states of a poll on the estate's page. */
+/** What the estate's page says of a poll that is under way. */
 import { said, type Said } from '../../audit/said.ts';
+import { day, deadline, short } from '../../base/figures.ts';
+import { NEVER_BEGAN } from '../../base/lapse.ts';
 import type { Estate } from '../estate.ts';
+import type { Thing } from '../me/thing.ts';
 
 export type EstatePoll = Estate['polls'][number];
 
 /** The states in which owners can still act, or are waiting for the result. */
-export const RUNNING_STATE_LABELS: Readonly<Partial<Record<EstatePoll['state'], Said>>> = {
-  roll_published: said('名册公示', 'Roll published'),
+const RUNNING_STATES: Readonly<Partial<Record<EstatePoll['state'], Said>>> = {
+  roll_published: said('名册公示，请看看您家的对不对', 'The roll is published: check your flat'),
   nominating: said('候选人报名', 'Nominations'),
   candidates_published: said('候选人公示', 'Candidates published'),
   announced: said('等待投票', 'Not open yet'),
@@ -15,3 +18,23 @@ export const RUNNING_STATE_LABELS: Readonly<Partial<Record<EstatePoll['state'], 
   counted: said('计票完成', 'Counted'),
   published: said('结果公示', 'Result published'),
 };
+
+function describePoll({ state, opens, closes, never_began: neverBegan }: EstatePoll): Said | undefined {
+  if (neverBegan) return NEVER_BEGAN;
+  if (state === 'open' && closes) {
+    const { zh, en } = short(deadline(closes));
+    return said(`正在投票，${zh} 截止`, `Voting now, until ${en}`);
+  }
+  if (state === 'announced' && opens) {
+    const { zh, en } = short(day(opens));
+    return said(`${zh}开始投票`, `Voting begins on ${en}`);
+  }
+  return RUNNING_STATES[state];
+}
+
+/** The rows of those polls that are under way. */
+export const toPollThings = (polls: readonly EstatePoll[]): Thing[] =>
+  polls.flatMap((poll) => {
+    const line = describePoll(poll);
+    return line ? [{ title: said(poll.title, poll.title), lines: [line], href: `/p/${poll.id}` }] : [];
+  });

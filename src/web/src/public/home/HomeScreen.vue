@@ -31,7 +31,6 @@ const loadResultCards = (): Promise<typeof import('./ResultCards.vue')> => impor
 const ResultCards = defineAsyncComponent(loadResultCards);
 const OtherPolls = defineAsyncComponent(() => import('../../base/parts/OtherPolls.vue'));
 const ChangedPhonesNote = defineAsyncComponent(() => import('./ChangedPhonesNote.vue'));
-const EstateLink = defineAsyncComponent(() => import('../parts/EstateLink.vue'));
 const { poll } = defineProps<{ poll: Poll }>();
 
 const result = ask(async () => {
@@ -94,7 +93,6 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
       <p v-if="poll.text" class="text" lang="zh-CN">{{ poll.text }}</p>
       <p v-if="result.value">{{ say(meaning) }}</p>
     </FoldPart>
-    <EstateLink v-if="!poll.rehearsal" :community="poll.community" />
     <HelperPart v-if="!reached(poll, 'final')" :contact="poll.contact" />
     <p v-if="!isCancelled && !reached(poll, 'closed')" class="small soft">{{ say(W.help) }}</p>
   </div>

@@ -1,0 +1,22 @@
+<script setup lang="ts">
+/** The five tabs at the foot of the owners' pages. `page` is the address of the estate's page, or empty on that page itself. */
+import { Building2, House, Megaphone, MessagesSquare, Vote, type IconNode } from 'lucide';
+import { said } from '../../audit/said.ts';
+import { say } from '../lang.ts';
+import '../styles/tab-bar.css';
+import { TAB_NAMES, TABS, type Tab } from '../tabs.ts';
+import AppIcon from './AppIcon.vue';
+
+const { page = '' } = defineProps<{ current: string; page?: string }>();
+
+const ICONS: Readonly<Record<Tab, IconNode>> = { '': Building2, votes: Vote, board: Megaphone, issues: MessagesSquare, me: House };
+const LABEL = said('小区的各个栏目', 'Parts of the estate’s page');
+</script>
+
+<template>
+  <nav class="tab-bar" :aria-label="say(LABEL)">
+    <a v-for="tab in TABS" :key="tab" :href="`${page}#/${tab}`" :aria-current="tab === current ? 'page' : undefined"
+      ><AppIcon :icon="ICONS[tab]" />{{ say(TAB_NAMES[tab]) }}</a
+    >
+  </nav>
+</template>

@@ -1,0 +1,13 @@
+/** The tabs of the owners' pages, named by the text after `#/` in the address of the estate's page. */
+import { said, type Said } from '../audit/said.ts';
+
+export const TABS = ['', 'votes', 'board', 'issues', 'me'] as const;
+export type Tab = (typeof TABS)[number];
+
+export const TAB_NAMES: Readonly<Record<Tab, Said>> = {
+  '': said('小区', 'Estate'),
+  votes: said('表决', 'Votes'),
+  board: said('公告', 'Notices'),
+  issues: said('议事', 'Issues'),
+  me: said('我家', 'Home'),
+};

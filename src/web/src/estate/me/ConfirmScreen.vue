@@ -1,0 +1,51 @@
+<script setup lang="ts">
+/** An act that ends the owner's sign-ins. It takes a new code, and says first what will follow. */
+import { nextTick, ref, useTemplateRef } from 'vue';
+import { fetchJson } from '../../base/api.ts';
+import { useForm } from '../../base/form.ts';
+import { useHead } from '../../base/frame.ts';
+import OwnerGate from '../../base/identity/OwnerGate.vue';
+import { useSession } from '../../base/identity/session.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { estateId, path } from '../estate.ts';
+import { W } from '../words.ts';
+import { ACTS } from './words.ts';
+
+const { act } = defineProps<{ act: keyof typeof ACTS }>();
+const words = ACTS[act];
+const session = useSession(estateId);
+const { sending, problem, send } = useForm();
+const isDone = ref(false);
+const doneHeading = useTemplateRef<HTMLElement>('doneHeading');
+useHead(() => ({ title: words.title, isEnd: isDone.value }));
+
+async function removePhone(): Promise<void> {
+  await session.withPass((options) => fetchJson(path('owner/phone'), { ...options, method: 'DELETE' }));
+  isDone.value = true;
+  // The sign-in has ended anyway. This only keeps the next visit from warning of a changed number.
+  await session.signOut().catch(() => session.choose());
+}
+
+const confirm = (): Promise<void> =>
+  send(async () => {
+    await (act === 'remove-phone' ? removePhone() : session.signOut(true));
+    isDone.value = true;
+    await nextTick();
+    doneHeading.value?.focus();
+  });
+</script>
+
+<template>
+  <template v-if="isDone">
+    <h1 ref="doneHeading" tabindex="-1">{{ say(words.done) }}</h1>
+    <p class="card">{{ say(words.next) }}</p>
+    <div class="foot"><a class="button main" href="#/">{{ say(W.backToEstate) }}</a></div>
+  </template>
+  <OwnerGate v-else v-slot="{ name }" :community="estateId" needs="code">
+    <h1 tabindex="-1">{{ say(words.question(name)) }}</h1>
+    <p v-for="effect in words.effects" :key="effect.zh">{{ say(effect) }}</p>
+    <FormProblem :problem="problem" />
+    <div class="foot"><button type="button" class="button danger" :disabled="sending" @click="confirm">{{ say(words.title) }}</button></div>
+  </OwnerGate>
+</template>

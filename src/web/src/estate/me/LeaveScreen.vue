@@ -1,0 +1,53 @@
+<script setup lang="ts">
+/** 换人或退出: lets another member of the family act, or makes this phone forget the owner. */
+import { ChevronRight, LogOut, ShieldOff, Users } from 'lucide';
+import { said } from '../../audit/said.ts';
+import { useForm } from '../../base/form.ts';
+import { useHead } from '../../base/frame.ts';
+import { useSession } from '../../base/identity/session.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { linkTo } from '../../public/place.ts';
+import { estateId } from '../estate.ts';
+import { T } from './words.ts';
+
+const { name } = defineProps<{ name: string }>();
+useHead(() => ({ title: T.leave }));
+const session = useSession(estateId);
+const { sending, problem, send } = useForm();
+
+const signOut = (): Promise<void> =>
+  send(async () => {
+    await session.signOut();
+    location.replace(linkTo(''));
+  });
+
+/** The gate then asks who is next. */
+function changeOwner(): void {
+  session.choose();
+  location.replace(linkTo('me'));
+}
+</script>
+
+<template>
+  <h1 tabindex="-1">{{ say(said(`现在是${name}`, `Signed in as ${name}`)) }}</h1>
+  <div class="card lines">
+    <button type="button" class="go" @click="changeOwner">
+      <AppIcon :icon="Users" /><span class="grow">{{ say(T.otherPerson) }}</span><AppIcon :icon="ChevronRight" />
+    </button>
+  </div>
+  <div class="card lines">
+    <button type="button" class="go" :disabled="sending" @click="signOut">
+      <AppIcon :icon="LogOut" />
+      <span class="grow">{{ say(T.signOut) }} <span class="soft below">{{ say(T.signOutHint) }}</span></span>
+      <AppIcon :icon="ChevronRight" />
+    </button>
+    <a class="go" :href="linkTo('me', 'leave-all')">
+      <AppIcon :icon="ShieldOff" />
+      <span class="grow">{{ say(T.signOutAll) }} <span class="soft below">{{ say(T.signOutAllHint) }}</span></span>
+      <AppIcon :icon="ChevronRight" />
+    </a>
+  </div>
+  <FormProblem :problem="problem" />
+</template>

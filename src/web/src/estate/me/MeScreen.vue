@@ -1,0 +1,19 @@
+<script setup lang="ts">
+/** The tab 我家. `#/me/leave` changes the person; `#/me/leave-all` and `#/me/remove-phone` take a new code. */
+import OwnerGate from '../../base/identity/OwnerGate.vue';
+import type { Estate } from '../estate.ts';
+import ConfirmScreen from './ConfirmScreen.vue';
+import LeaveScreen from './LeaveScreen.vue';
+import './me.css';
+import MyHome from './MyHome.vue';
+
+defineProps<{ estate: Estate; subpath: string }>();
+</script>
+
+<template>
+  <ConfirmScreen v-if="subpath === 'leave-all' || subpath === 'remove-phone'" :act="subpath" />
+  <OwnerGate v-else v-slot="{ name }" :community="estate.id" needs="remembered">
+    <LeaveScreen v-if="subpath === 'leave'" :name="name" />
+    <MyHome v-else :estate="estate" :name="name" />
+  </OwnerGate>
+</template>

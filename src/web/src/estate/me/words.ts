@@ -1,0 +1,62 @@
+import { said, type Said } from '../../audit/said.ts';
+
+export const T = {
+  leave: said('换人或退出', 'Switch or sign out'),
+  otherPerson: said('换一位业主', 'Another owner'),
+  signOut: said('退出', 'Sign out'),
+  signOutHint: said('这部手机不再记住我', 'This phone forgets me'),
+  signOutAll: said('在所有手机上退出', 'Sign out everywhere'),
+  signOutAllHint: said('手机丢了，或借过别人的手机', 'If a phone was lost or borrowed'),
+  waiting: said('等我办的', 'Waiting for me'),
+  nothingWaits: said('现在没有要您办的事。', 'Nothing waits for you now.'),
+  ballotNotShown: said('投没投过，这里不显示', 'Whether you have voted is not shown here'),
+  flats: said('我的房屋', 'My flats'),
+  correct: said('更正', 'Correct'),
+  parking: said('车位', 'Parking'),
+  storage: said('储藏室', 'Storage'),
+  done: said('我办过的', 'What I did'),
+  nothingDone: said('回答过的调查、提过的问题和申请，都会列在这里。', 'Your answers, issues and requests will be listed here.'),
+  nomination: said('报名当候选人', 'Standing as a candidate'),
+  recommended: said('有人推荐您当候选人', 'You were recommended as a candidate'),
+  receipt: said('回执', 'Receipt'),
+  enteredByStaff: said('由工作人员录入', 'Entered by the staff'),
+  leftOut: said('您已不在名册上，这条不计入', 'You were taken off the roll, so it does not count'),
+  data: said('我的资料', 'My data'),
+  phone: said('手机号', 'Phone'),
+  lentPhone: said('名册上没有您的手机号，验证码发给共有人。', 'The roll has no number of yours, so codes go to a co-owner.'),
+  removePhone: said('删除我的手机号', 'Remove my number'),
+  notShown: said('保密的投票和联名，这里都不显示。', 'Secret ballots and petitions are never shown here.'),
+} satisfies Record<string, Said>;
+
+/** What a list asks of an owner who has not responded, by its purpose. */
+export const CALLS = {
+  opinion: { line: said('您还没有回答', 'You have not answered'), action: said('去回答', 'Answer') },
+  comments: { line: said('草案在征求意见', 'A draft is open for comments'), action: said('提意见', 'Comment') },
+  signed_vote: { line: said('您还没有表决', 'You have not voted'), action: said('去表决', 'Vote') },
+};
+
+export const ACTS = {
+  'leave-all': {
+    title: T.signOutAll,
+    question: (name: string): Said => said(`让所有手机都不再记住${name}？`, `Make every phone forget ${name}?`),
+    effects: [said('办过的事都还在。下次打开“我家”，要再收一次验证码。', 'What you did is kept. The next visit takes a new code.')],
+    done: said('已在所有手机上退出', 'Signed out everywhere'),
+    next: said('手机卡也丢了的，请挂失，或者在小区主页点“换手机号”。', 'If the SIM card was lost too, have it blocked, or ask for a new number on the estate’s page.'),
+  },
+  'remove-phone': {
+    title: T.removePhone,
+    question: (name: string): Said => said(`从名册上删除${name}的手机号？`, `Remove the number of ${name} from the roll?`),
+    effects: [
+      said(
+        '删除后，这个号码收不到验证码，也打不开“我家”。共有人留了手机号的，验证码改发给共有人。',
+        'It will get no codes, and cannot open this page. If a co-owner has a number, your codes go there.',
+      ),
+      said('您仍是业主，可以用纸质选票。已开始的投票和联名，仍用这个号码。', 'You stay an owner, and can vote on paper. Votes and petitions that have begun keep the number.'),
+    ],
+    done: said('手机号已删除', 'The number is removed'),
+    next: said(
+      '想再登记，在小区主页点“换手机号”。物业的名册里如果还有这个号码，下次导入会带回来，请让物业也删掉。',
+      'To give a number again, use “New number” on the estate’s page. If the property company’s file still has it, the next import brings it back; ask them to remove it too.',
+    ),
+  },
+};

@@ -1,0 +1,41 @@
+/** What a row says of a list, and of what the owner who is signed in has answered. */
+import { said, type Said } from '../../audit/said.ts';
+import type { Schema } from '../../base/asked.ts';
+import { day, deadline, short } from '../../base/figures.ts';
+import { linkTo } from '../../public/place.ts';
+import { describeAudience, describeState, PURPOSES } from '../lists/headline.ts';
+import type { NamedList } from '../lists/list.ts';
+import type { Thing } from '../me/thing.ts';
+
+export type HomeList = Schema<'HomeList'>;
+type HomeResponse = NonNullable<HomeList['response']>;
+
+export const joinSaid = (first: Said, second: Said): Said => said(`${first.zh}，${second.zh}`, `${first.en} · ${second.en}`);
+
+export function describeResponse({ purpose, shared }: HomeList, { at, chosen, comments, answered, withdrawn }: HomeResponse): Said {
+  const { zh, en } = short(day(at));
+  if (withdrawn) return said(`${zh}已撤回`, `withdrawn on ${en}`);
+  if (purpose === 'signed_vote') return said(`${zh}已表决`, `voted on ${en}`);
+  if (purpose === 'comments') {
+    const written = said(`提了 ${comments} 条意见`, `comments: ${comments}`);
+    return answered > 0 ? joinSaid(written, said(`${answered} 条已答复`, `answered: ${answered}`)) : written;
+  }
+  if (chosen.length === 0) return said(`${zh}已回答`, `answered on ${en}`);
+  return shared ? said(`我家选了${chosen.join('、')}`, `we chose ${chosen.join(', ')}`) : said(`我选了${chosen.join('、')}`, `I chose ${chosen.join(', ')}`);
+}
+
+function describeProgress(list: NamedList): Said {
+  if (!list.takes_lines) return describeState(list);
+  const { zh, en } = short(deadline(list.closes_at));
+  return said(`${zh.replace(' 24:00', '')}截止`, `until ${en}`);
+}
+
+export const toListThing = (list: NamedList, own: HomeList | undefined): Thing => ({
+  title: said(list.title, list.title),
+  lines: [
+    joinSaid(PURPOSES[list.purpose], describeProgress(list)),
+    ...(own?.response ? [describeResponse(own, own.response)] : []),
+    ...(list.extent.length > 0 && !own ? [describeAudience(list)] : []),
+  ],
+  href: linkTo('lists', list.id),
+});

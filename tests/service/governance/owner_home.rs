@@ -1,0 +1,181 @@
+//! 我家: what an owner sees after signing in, and what nobody can learn there.
+
+use serde_json::{Value, json};
+
+use crate::governance::named_lists::{Estate, id_number, name_of, phone_of};
+use crate::governance::petitions::{self, with_code};
+use crate::stories;
+use crate::support::owner::Browser;
+use crate::support::server::{Answer, Server};
+use crate::voting::casting::world::Open;
+
+/// 101 owns a flat and a parking space. 102 shares a flat with 103, who has no number and another flat.
+fn write_roll(first_owner: u32) -> String {
+    let row = |place: &str, owner: u32| {
+        let phone = if owner == 103 { String::new() } else { phone_of(owner) };
+        format!("{place},{},{},{phone}\n", name_of(owner), id_number(owner))
+    };
+    let rows = [
+        row("3,1,101,住宅,89.56,", first_owner),
+        row("地库,,B117,车位,12.50,", first_owner),
+        row("3,1,102,住宅,70.00,50%", 102),
+        row("3,1,102,住宅,70.00,50%", 103),
+        row("3,1,103,住宅,60.00,", 103),
+        row("5,1,104,住宅,60.00,", 104),
+    ];
+    format!("楼栋,单元,房号,用途,专有面积,份额,权利人姓名,证件号码,手机号\n{}", rows.concat())
+}
+
+fn ask(server: &Server, method: &str, community: &str, rest: &str, pass: &str) -> Answer {
+    let path = format!("/api/v1/public/communities/{community}/owner/{rest}");
+    server.request(method, &path).header("Yepiao-Secret", pass).send()
+}
+
+fn get_home(estate: &Estate<'_>, pass: &str) -> Answer {
+    ask(estate.server, "GET", &estate.community, "home", pass)
+}
+
+/// Returns the pass of a code that comes to `phone`.
+fn sign_in(server: &Server, community: &str, owner: &Value, phone: &str) -> String {
+    let path = format!("/api/v1/public/communities/{community}/owner");
+    let proof = with_code(server, &format!("{path}/code"), owner, phone, owner.clone());
+    server.post(&format!("{path}/pass"), &proof).ok(201)["secret"].as_str().unwrap().to_owned()
+}
+
+fn to_unit(room: u32) -> Value {
+    json!({ "building": "3", "stair": "1", "room": room.to_string() })
+}
+
+fn publish(estate: &Estate<'_>, body: &Value) -> String {
+    let list = estate.draft(body);
+    estate.step(&list, "publish").ok(200);
+    list
+}
+
+fn publish_survey(estate: &Estate<'_>, building: &str) -> String {
+    let questions = [json!({ "text": "建在哪里？", "options": ["北门", "南门"] })];
+    publish(estate, &json!({ "purpose": "opinion", "title": "充电棚", "questions": questions, "extent": [{ "building": building }] }))
+}
+
+fn pick(rows: &Value, pointer: &str) -> Value {
+    rows.as_array().unwrap().iter().map(|row| row.pointer(pointer).cloned().unwrap_or_default()).collect()
+}
+
+fn the_home_shows_own_flats_and_answers_but_no_choice_of_a_signed_vote(server: &Server) {
+    let mut estate = Estate::with_roll(server, &write_roll(101));
+    let lift = publish(&estate, &json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案", "days": 30 }));
+    estate.wait_days(27);
+    let survey = publish_survey(&estate, "3");
+    publish_survey(&estate, "5");
+    let pass = estate.pass("3", 101, 101);
+    let answer = get_home(&estate, &pass);
+    assert_eq!(answer.header("cache-control"), Some("no-store"));
+    let home = answer.ok(200);
+    assert_eq!((&home["phone"], &home["phone_changed_at"]), (&json!("139****0101"), &Value::Null));
+    assert_eq!(pick(&home["units"], "/address/room"), json!(["101", "B117"]));
+    assert_eq!(pick(&home["units"], "/area"), json!([8956, 1250]));
+    assert_eq!(pick(&home["lists"], "/title"), json!(["充电棚", "加装电梯"]), "the other building's survey does not wait");
+    assert_eq!(pick(&home["lists"], "/response"), json!([null, null]));
+
+    estate.answer(&survey, &pass, &json!({ "answers": [1] })).ok(200);
+    estate.answer(&lift, &pass, &json!({ "answers": [1] })).ok(200);
+    estate.enter(&estate.chair, &survey, &estate.line(&survey, "3", 102, &json!({ "answers": [0] }))).ok(200);
+    estate.step(&survey, "close").ok(200);
+    let lists = &get_home(&estate, &pass).ok(200)["lists"];
+    assert_eq!(pick(lists, "/takes_lines"), json!([true, false]));
+    assert_eq!(pick(lists, "/response/chosen"), json!([[], ["南门"]]));
+    assert_eq!(pick(lists, "/response/has_receipt"), json!([true, true]));
+
+    // The co-owner's phone proves the shared flat, and not the other one.
+    let home = get_home(&estate, &estate.pass_by_phone("3", 102, &name_of(103), &phone_of(102))).ok(200);
+    assert_eq!((pick(&home["units"], "/address/room"), &home["phone"]), (json!(["102"]), &Value::Null));
+    assert!(home["units"][0]["co_owners"][0].as_str().unwrap().ends_with('*'), "{home}");
+    let own = &home["lists"][1];
+    assert_eq!(json!([own["shared"], own["response"]["entered"], own["response"]["chosen"]]), json!([true, true, ["北门"]]));
+}
+
+fn a_seller_has_no_home_and_the_buyer_inherits_nothing(server: &Server) {
+    let estate = Estate::with_roll(server, &write_roll(101));
+    let [ended, running] = ["3"; 2].map(|building| publish_survey(&estate, building));
+    let seller = estate.pass("3", 101, 101);
+    for list in [&ended, &running] {
+        estate.answer(list, &seller, &json!({ "answers": [0] })).ok(200);
+    }
+    estate.step(&ended, "close").ok(200);
+    let raise = server.request("POST", &estate.public("issues")).header("Yepiao-Secret", &seller);
+    raise.json(&json!({ "text": "楼道渗水" })).send().ok(201);
+    assert_eq!(pick(&get_home(&estate, &seller).ok(200)["issues"], "/text"), json!(["楼道渗水"]));
+
+    estate.chair.takes(&estate.community, write_roll(105).as_bytes());
+    get_home(&estate, &seller).problem(403, "former_owner");
+    let home = get_home(&estate, &estate.pass("3", 101, 105)).ok(200);
+    assert_eq!((pick(&home["lists"], "/response"), &home["issues"]), (json!([null]), &json!([])));
+}
+
+fn an_owner_removes_their_number_only_with_a_new_code(server: &Server) {
+    let estate = Estate::with_roll(server, &write_roll(101));
+    let browser = Browser::new(server, &estate.community);
+    let pass = browser.sign_in(&to_unit(101), &name_of(101), &phone_of(101));
+    let remove = |pass: &str| ask(server, "DELETE", &estate.community, "phone", pass);
+    let remembered = browser.resume();
+    get_home(&estate, &remembered).ok(200);
+    remove(&remembered).problem(403, "owner_code_needed");
+
+    // Somebody without a number cannot remove the one that was lent.
+    let borrowed = estate.pass_by_phone("3", 102, &name_of(103), &phone_of(102));
+    remove(&borrowed).ok(204);
+    get_home(&estate, &borrowed).ok(200);
+
+    remove(&pass).ok(204);
+    for pass in [&pass, &remembered] {
+        get_home(&estate, pass).problem(401, "owner_pass_ended");
+    }
+    let log = estate.chair.get(&estate.path("audit?limit=200")).ok(200);
+    let removals: Value =
+        log["items"].as_array().unwrap().iter().filter(|entry| entry["action"] == "roll_unit.phone_removed").cloned().collect();
+    assert_eq!(pick(&removals, "/room"), json!(["3-1-101"]));
+
+    // The staff give a number again, and the owner sees when.
+    estate.chair.takes(&estate.community, write_roll(101).replace(&phone_of(101), "13904319876").as_bytes());
+    server.wait(61);
+    let home = get_home(&estate, &estate.pass_by_phone("3", 101, &name_of(101), "13904319876")).ok(200);
+    assert!(home["phone"] == "139****9876" && home["phone_changed_at"].is_string(), "{home}");
+}
+
+fn the_home_is_the_same_after_opening_and_signing_petitions(server: &Server) {
+    let estate = petitions::Estate::new(server);
+    estate.chair.takes(&estate.community, petitions::roll("3", phone_of).as_bytes());
+    let passes = [101, 102].map(|room| sign_in(server, &estate.community, &petitions::owner(room), &phone_of(room)));
+    let read_homes = || passes.each_ref().map(|pass| ask(server, "GET", &estate.community, "home", pass).ok(200));
+    let before = read_homes();
+    let petition = estate.open(&petitions::owner(101), &phone_of(101), &json!({ "kind": "recall", "text": "账目不清" }));
+    estate.signature("PUT", &petition, &estate.pass(&petition, &petitions::owner(102), &phone_of(102))).ok(200);
+    assert_eq!(read_homes(), before);
+    for room in [103, 104] {
+        estate.enter(&petition, &petitions::owner(room)).ok(200);
+    }
+    estate.as_initiator("POST", &petition, "/hand-in").ok(204);
+    assert_eq!(read_homes(), before);
+}
+
+fn the_home_is_the_same_after_a_secret_ballot(server: &Server) {
+    let open = Open::new(server, 4);
+    let (community, teller) = (&open.poll.community, open.poll.appoints("teller"));
+    let owner = json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "name": "业主甲" });
+    let pass = sign_in(server, community, &owner, "13804310000");
+    let voter = &open.voters[0];
+    let request = json!({ "session": open.page(voter).session, "wants": "paper" });
+    server.post(&open.path("cast-sessions/request"), &request).ok(204);
+    let before = ask(server, "GET", community, "home", &pass).ok(200);
+    assert_eq!((&before["polls"], pick(&before["requests"], "/poll")), (&json!([open.poll.poll]), json!([open.poll.poll])));
+    open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
+    assert_eq!(ask(server, "GET", community, "home", &pass).ok(200), before);
+}
+
+stories!(
+    the_home_shows_own_flats_and_answers_but_no_choice_of_a_signed_vote,
+    a_seller_has_no_home_and_the_buyer_inherits_nothing,
+    an_owner_removes_their_number_only_with_a_new_code,
+    the_home_is_the_same_after_opening_and_signing_petitions,
+    the_home_is_the_same_after_a_secret_ballot,
+);
