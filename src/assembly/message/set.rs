@@ -2,8 +2,8 @@
 //!
 //! The third set follows the carriers' rules as the second does ([`super::text`]). It uses the words of the screens, and says
 //! 工作人员 for whoever convenes the meeting, because that may be a preparatory group, a committee or the street office. A name
-//! belongs to one text for ever, so that a gateway cannot confuse two sets. The fourth set is the third with the [`Alert`]s
-//! and the [`StaffText`]s.
+//! belongs to one text for ever, so that a gateway cannot confuse two sets. The fourth set is the third with two more
+//! [`Decision`]s, the [`Alert`]s and the [`StaffText`]s.
 
 use zeroize::Zeroizing;
 
@@ -36,6 +36,10 @@ pub(crate) enum Decision {
     ObjectionAnswered,
     /// Somebody entered a line in a named list for the owner.
     LineEntered,
+    /// An issue, or an objection to a named list, has a new reply. Only in the fourth set.
+    IssueAnswered,
+    /// The staff have answered a request for a slip, for paper or for help. Only in the fourth set.
+    RequestAnswered,
 }
 
 /// Something that the staff did and that an owner should check. Only the fourth set has texts for these.
@@ -159,6 +163,8 @@ pub(crate) fn template_title(name: &str) -> &str {
         "nomination_accepted" => "报名已通过",
         "nomination_rejected" => "报名未通过",
         "objection_answered" => "异议已答复",
+        "issue_answered" => "问题已答复",
+        "request_answered" => "申请已答复",
         "phone_changed" => "手机号已更改",
         "otp_staff" => "工作人员验证码",
         "reset_link_made" => "重设密码提醒",
@@ -168,14 +174,20 @@ pub(crate) fn template_title(name: &str) -> &str {
 }
 
 impl Decision {
-    pub(crate) const ALL: [Self; 6] = [
+    const ALL: [Self; 8] = [
         Self::ClaimConfirmed,
         Self::ClaimRejected,
         Self::NominationAccepted,
         Self::NominationRejected,
         Self::ObjectionAnswered,
         Self::LineEntered,
+        Self::IssueAnswered,
+        Self::RequestAnswered,
     ];
+
+    pub(crate) const fn is_in_third_set(self) -> bool {
+        !matches!(self, Self::IssueAnswered | Self::RequestAnswered)
+    }
 
     pub(crate) const fn text(self) -> Text {
         match self {
@@ -208,6 +220,17 @@ impl Decision {
                 "objection_answered",
                 Category::Values,
                 "您提出的第 {number} 号异议已有答复，请到业主大会的公开页查看。",
+            ),
+            // Both go without a number, because a provider may allow no variable in a notice.
+            Self::IssueAnswered => Text::new(
+                "issue_answered",
+                Category::Notice,
+                "您向小区提的问题或异议有了新的答复。请打开小区主页，点“我家”或“议事”查看。",
+            ),
+            Self::RequestAnswered => Text::new(
+                "request_answered",
+                Category::Notice,
+                "您申请的投票通知单、纸质选票或其他帮助有了答复。请在申请的页面或小区主页的“我家”查看。",
             ),
         }
     }
@@ -270,6 +293,10 @@ impl TemplateSet {
         matches!(self, Self::Fourth | Self::FourthWithoutLink)
     }
 
+    pub(crate) const fn includes_decision(self, decision: Decision) -> bool {
+        if decision.is_in_third_set() { self.includes_third() } else { self.is_fourth() }
+    }
+
     /// Whether the message with a slip's serial says where to enter it.
     pub(crate) const fn has_link(self) -> bool {
         !matches!(self, Self::ThirdWithoutLink | Self::FourthWithoutLink)
@@ -305,7 +332,7 @@ impl TemplateSet {
                 PHONE_REACHED,
             ]
             .into_iter()
-            .chain(Decision::ALL.map(Decision::text))
+            .chain(Decision::ALL.into_iter().filter(|decision| self.includes_decision(*decision)).map(Decision::text))
             .chain(Alert::ALL.into_iter().filter(|_| self.is_fourth()).map(Alert::text))
             .chain(StaffText::ALL.into_iter().filter(|_| self.is_fourth()).map(StaffText::text))
             .map(register_text)
@@ -408,7 +435,8 @@ mod tests {
         {
             let (third, fourth) = (third.registrations(SIGNATURE, HOST), fourth.registrations(SIGNATURE, HOST));
             let added: Vec<&str> = fourth.strip_prefix(third.as_slice()).unwrap().iter().map(|template| template.name).collect();
-            assert_eq!((third.len(), added), (16, vec!["phone_changed", "otp_staff", "reset_link_made", "service_trouble"]));
+            let expected = ["issue_answered", "request_answered", "phone_changed", "otp_staff", "reset_link_made", "service_trouble"];
+            assert_eq!((third.len(), added), (16, expected.to_vec()));
         }
     }
 

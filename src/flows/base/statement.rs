@@ -20,7 +20,7 @@ pub(in crate::flows) const MAX_SUMMARY_LEN: usize = 200;
 /// Maximum length of a statement's text and of an answer, in characters.
 pub(in crate::flows) const MAX_TEXT_LEN: usize = 2000;
 
-/// The sender's details, as they entered them.
+/// The sender's details.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, Zeroize, ZeroizeOnDrop)]
 pub(crate) struct Objector {
     /// The sender's name (姓名).
@@ -33,6 +33,19 @@ pub(crate) struct Objector {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[zeroize(skip)]
     pub(crate) flat: Option<UnitAddress>,
+    /// Present if the sender was signed in as an owner. Name, room and contact are then those of the roll.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[zeroize(skip)]
+    pub(crate) sign_in: Option<SignIn>,
+}
+
+/// The owner who sent a statement.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct SignIn {
+    /// The owner's lookup key.
+    pub(crate) holder: String,
+    /// The key of the right holder whose number got the code.
+    pub(crate) phone_holder: String,
 }
 
 impl Objector {
@@ -98,7 +111,8 @@ pub(in crate::flows) type Locations<'l> = [StorageLocation<'l>; 2];
 
 impl Statement {
     pub(crate) fn new(name: &str, room: &str, contact: &str, text: Zeroizing<String>) -> Self {
-        Self { person: Objector { name: name.to_owned(), room: room.to_owned(), contact: contact.to_owned(), flat: None }, text }
+        let [name, room, contact] = [name, room, contact].map(str::to_owned);
+        Self { person: Objector { name, room, contact, flat: None, sign_in: None }, text }
     }
 
     /// What replaces a statement when its retention period is over.
@@ -108,13 +122,13 @@ impl Statement {
 
     /// Returns the cleaned statement, or an error that lists all invalid fields.
     pub(in crate::flows) fn validate(&self) -> Result<Self> {
-        let Objector { name, room, contact, flat } = &self.person;
+        let Objector { name, room, contact, flat, sign_in } = &self.person;
         let (name, room) = (fields::line("name", name, 40), fields::line("room", room, 60));
         let contact = fields::line("contact", contact, 100);
         let text = fields::text("text", &self.text, MAX_TEXT_LEN).map(Zeroizing::new);
         let flat = flat.as_ref().map(validate_flat).transpose();
         fields::accept_all!(name, room, contact, text, flat);
-        Ok(Self { person: Objector { name, room, contact, flat }, text })
+        Ok(Self { person: Objector { name, room, contact, flat, sign_in: sign_in.clone() }, text })
     }
 
     /// The sender's name as lists show it, such as `王**`.

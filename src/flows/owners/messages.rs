@@ -71,7 +71,7 @@ pub(crate) enum Coverage {
     CodesOnly,
     /// Codes and notices, but no decisions: nobody has registered texts for them.
     Notices,
-    /// Decisions too, but no alerts: the third set has no texts for them.
+    /// The decisions of the third set too, but no alerts.
     Decisions,
     Everything,
 }
@@ -81,7 +81,11 @@ impl Coverage {
         match self {
             Self::CodesOnly => matches!(topic, Topic::Standard(Kind::Code)),
             Self::Notices => !matches!(topic, Topic::Decision(_) | Topic::Alert(_)),
-            Self::Decisions => !matches!(topic, Topic::Alert(_)),
+            Self::Decisions => match topic {
+                Topic::Decision(decision) => decision.is_in_third_set(),
+                Topic::Alert(_) => false,
+                Topic::Standard(_) | Topic::Reminder => true,
+            },
             Self::Everything => true,
         }
     }

@@ -18,11 +18,12 @@ use crate::flows::base::statement::{
     self, DUPLICATE_CHECK_LIMIT, Locations, MAX_SUMMARY_LEN, MAX_TEXT_LEN, MAX_UNANSWERED, Objector, Statement,
 };
 use crate::flows::base::submission_limits::Submitter;
-use crate::flows::owners::messages;
+use crate::flows::owners::raisers;
 use crate::flows::voting::casting::cast_details::{self, VoterCasts};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation};
 use crate::store::TextEnum;
+use crate::store::owners::raiser::{self, StatementKind};
 use crate::store::voting::objection::{self, Objection, ObjectionTopic};
 
 /// The column that stores the objector's sealed name and contact data.
@@ -37,11 +38,11 @@ pub(crate) struct ObjectionInput {
     pub(crate) statement: Statement,
 }
 
-fn locations(id: &str) -> Locations<'_> {
+pub(super) fn locations(id: &str) -> Locations<'_> {
     [StorageLocation(PERSON_COLUMN, id), StorageLocation(TEXT_COLUMN, id)]
 }
 
-fn open_statement(ctx: &Context<'_>, objection: &Objection) -> Result<Statement> {
+pub(super) fn open_statement(ctx: &Context<'_>, objection: &Objection) -> Result<Statement> {
     Statement::open(ctx, locations(&objection.id), &objection.person, &objection.text)
 }
 
@@ -110,6 +111,7 @@ pub(crate) fn submit(ctx: &mut Context<'_>, poll: &str, new: &ObjectionInput, su
         id,
     };
     objection::add(ctx.conn, &row)?;
+    raisers::link_statement(ctx, &community.id, (StatementKind::Objection, &row.id), &statement.person)?;
     let details = [("number", number.into()), ("about", topic.as_str().into())];
     audit::record(ctx, &community.id, None, Action::ObjectionRaised, &poll.row.id, &details)?;
     Ok(number)
@@ -237,7 +239,7 @@ fn notify_objector(ctx: &mut Context<'_>, access: &CommunityAccess, objection: &
         Ok(objector) => {
             let number = objection.number.to_string();
             let values = [("number", number.as_str())];
-            messages::notify_of_decision(ctx, access.community(), Decision::ObjectionAnswered, &objector.contact, &values)
+            raisers::notify_sender(ctx, access.community(), Decision::ObjectionAnswered, &objector, &values)
         }
         Err(error) => {
             tracing::error!(%error, "an objector's contact cannot be read");
@@ -285,6 +287,7 @@ pub(in crate::flows) fn erase_objectors(ctx: &mut Context<'_>, poll: &Poll) -> R
     for row in page(ctx, poll, None, 0, i64::MAX)? {
         let [person, text] = Statement::erased().seal(ctx, locations(&row.id))?;
         objection::erase(ctx.conn, &row.id, &person, &text)?;
+        raiser::delete(ctx.conn, &row.id)?;
     }
     Ok(())
 }

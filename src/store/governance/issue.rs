@@ -43,7 +43,7 @@ pub(crate) struct Issue {
     pub(crate) list_id: Option<String>,
     /// The issue's number. Each community counts from 1, in order of arrival.
     pub(crate) number: i64,
-    /// Row version, incremented on every update by the staff.
+    /// Row version, incremented on every update by the staff and every addition.
     pub(crate) version: i64,
     /// When the issue was submitted.
     pub(crate) at: Millis,
@@ -180,6 +180,26 @@ pub(crate) fn save(conn: &mut Connection, issue: &Issue) -> Result<()> {
     );
     diesel::update(issues::table.find(&issue.id)).set(change).execute(conn)?;
     Ok(())
+}
+
+/// Saves the columns that the reporter can change, and increments the version. The community must be locked.
+pub(crate) fn save_addition(conn: &mut Connection, issue: &Issue) -> Result<()> {
+    let change = (
+        issues::text.eq(&issue.text),
+        issues::state.eq(issue.state),
+        issues::handling.eq(&issue.handling),
+        issues::erase_at.eq(issue.erase_at),
+        issues::version.eq(plus_one(issues::version)),
+    );
+    diesel::update(issues::table.find(&issue.id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// The number of withdrawn objections to a list.
+pub(crate) fn count_withdrawn(conn: &mut Connection, community: &str, list: &str) -> Result<i64> {
+    let rows = issues::table.filter(issues::community_id.eq(community)).filter(issues::list_id.eq(list));
+    // No reply can match, because its quotation marks are escaped.
+    Ok(rows.filter(issues::handling.like("%\"withdrawn\":%")).count().get_result(conn)?)
 }
 
 pub(crate) fn set_secret_digest(conn: &mut Connection, id: &str, digest: &str) -> Result<()> {

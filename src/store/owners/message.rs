@@ -47,6 +47,8 @@ impl TextEnum for Topic {
         Self::Decision(Decision::NominationRejected),
         Self::Decision(Decision::ObjectionAnswered),
         Self::Decision(Decision::LineEntered),
+        Self::Decision(Decision::IssueAnswered),
+        Self::Decision(Decision::RequestAnswered),
         Self::Alert(Alert::PhoneChanged),
     ];
 

@@ -47,6 +47,7 @@ pub(crate) struct Objection {
     pub(crate) person: String,
     /// The sealed text.
     pub(crate) text: String,
+    /// When it was last answered, or else withdrawn. Until then it holds up the poll.
     pub(crate) answered_at: Option<Millis>,
     pub(crate) decision: Option<ObjectionDecision>,
     /// A summary that can be published.
@@ -56,6 +57,18 @@ pub(crate) struct Objection {
     pub(crate) disputed_people: Option<i64>,
     /// The largest area that the objection could affect, in 0.01 m².
     pub(crate) disputed_area: Option<i64>,
+}
+
+impl Objection {
+    /// When the objector withdrew it, unless the staff have answered it all the same.
+    pub(crate) fn withdrawn_at(&self) -> Option<Millis> {
+        self.answered_at.filter(|_| self.decision.is_none())
+    }
+
+    /// Whether it waits for its answer and the objector has added to it. Nothing else changes such a row.
+    pub(crate) const fn has_additions(&self) -> bool {
+        self.answered_at.is_none() && self.version > 1
+    }
 }
 
 /// Reserves the next objection number. Locks the poll until the transaction ends.
@@ -70,6 +83,10 @@ pub(crate) fn reserve_next_number(conn: &mut Connection, poll: &str) -> Result<O
 pub(crate) fn add(conn: &mut Connection, objection: &Objection) -> Result<()> {
     diesel::insert_into(objections::table).values(objection).execute(conn)?;
     Ok(())
+}
+
+pub(crate) fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Objection>> {
+    Ok(objections::table.find(id).select(Objection::as_select()).first(conn).optional()?)
 }
 
 pub(crate) fn by_number(conn: &mut Connection, poll: &str, number: i64) -> Result<Option<Objection>> {
@@ -105,6 +122,18 @@ pub(crate) fn save_answer(conn: &mut Connection, objection: &Objection) -> Resul
         objections::version.eq(plus_one(objections::version)),
     );
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}
+
+/// Saves the columns that the objector can change, and increments the version. The poll must be locked.
+pub(crate) fn save_addition(conn: &mut Connection, objection: &Objection) -> Result<()> {
+    let change = (
+        objections::text.eq(&objection.text),
+        objections::answer.eq(&objection.answer),
+        objections::answered_at.eq(objection.answered_at),
+        objections::version.eq(plus_one(objections::version)),
+    );
+    diesel::update(objections::table.find(&objection.id)).set(change).execute(conn)?;
+    Ok(())
 }
 
 /// Number of unanswered objections with one of these topics.

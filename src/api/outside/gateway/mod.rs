@@ -342,7 +342,7 @@ impl SmsSender {
         let (name, template, values) = match message.kind {
             Topic::Standard(kind) => self.templates.select(kind, &message.values, &self.signature, &self.host)?,
             Topic::Reminder => as_queued(self.templates.reminder())?,
-            Topic::Decision(decision) if self.templates.includes_third() => as_queued(decision.text())?,
+            Topic::Decision(decision) if self.templates.includes_decision(decision) => as_queued(decision.text())?,
             Topic::Alert(alert) if self.templates.is_fourth() => as_queued(alert.text())?,
             // It was queued before the operator went back to an older set.
             Topic::Decision(_) | Topic::Alert(_) => return None,

@@ -37,6 +37,8 @@ const TEMPLATE_LABELS: &[(&str, Text)] = &[
     ("nomination_accepted", ["报名通过审查", "Nomination accepted"]),
     ("nomination_rejected", ["报名没有通过审查", "Nomination rejected"]),
     ("objection_answered", ["异议已答复", "Objection answered"]),
+    ("issue_answered", ["问题已答复", "Issue answered"]),
+    ("request_answered", ["申请已答复", "Request answered"]),
     ("phone_changed", ["手机号已更改", "Phone number changed"]),
 ];
 

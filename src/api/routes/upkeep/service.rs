@@ -5,7 +5,8 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::api::{Answer, Call, Router, add_routes, to_rfc3339};
-use crate::flows::owners::messages::Coverage;
+use crate::assembly::message::set::Decision;
+use crate::flows::owners::messages::{Coverage, Topic};
 use crate::flows::owners::phone_changes::notices;
 
 /// Information about the service.
@@ -26,6 +27,7 @@ struct ServiceInfo {
 
 /// How the service sends SMS.
 #[derive(Serialize, ToSchema)]
+#[allow(clippy::struct_excessive_bools, reason = "independent facts, as the pages ask for them")]
 struct SmsInfo {
     /// The sender's name, shown in 【】 at the start of each message.
     signature: String,
@@ -36,6 +38,10 @@ struct SmsInfo {
     /// How many old numbers of an estate are told in a day that imports, or corrections, have replaced them. 0 if the provider or
     /// the registered templates cannot carry that notice.
     phone_change_notices: i64,
+    /// Whether owners are told of the decision on a claim, a nomination or an objection to a poll.
+    tells_decisions: bool,
+    /// Whether owners are told of a reply to an issue or a request.
+    tells_replies: bool,
 }
 
 /// A page that can be saved as a local file and used offline.
@@ -65,6 +71,8 @@ async fn show_service(call: Call) -> Answer {
         codes_only: sender.coverage() == Coverage::CodesOnly,
         slip_has_link: sender.slip_has_link(),
         phone_change_notices: notices::daily_quota(sender.coverage()),
+        tells_decisions: sender.coverage().includes(Topic::Decision(Decision::ClaimConfirmed)),
+        tells_replies: sender.coverage().includes(Topic::Decision(Decision::IssueAnswered)),
     };
     Ok(HttpResponse::Ok().json(ServiceInfo { demo, test_clock, now: to_rfc3339(service.now()), offline_pages, sms }))
 }

@@ -4,8 +4,10 @@ use jiff::civil::Date;
 use serde_json::Value;
 use zeroize::Zeroizing;
 
+use crate::assembly::message::set::Decision;
 use crate::assembly::relay::Body;
 use crate::election::rules::Ruled;
+use crate::election::time::DAY_MS;
 use crate::flows::accounts::access::IssueAccess;
 use crate::flows::accounts::audit::{self, Action};
 use crate::flows::accounts::relay;
@@ -17,13 +19,19 @@ use crate::flows::governance::issues::{
     HandlingRecord, PublishedReply, ReporterDetail, company, decrypt_statement, find_first_due, find_issue, load_today,
 };
 use crate::flows::governance::take_downs;
+use crate::flows::owners::messages::Topic;
+use crate::flows::owners::raisers;
 use crate::flows::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
 use crate::store::accounts::community;
 use crate::store::base::file::File;
 use crate::store::governance::issue::{self, Issue, IssueState, Party};
+use crate::store::owners::code::{self, RateLimit};
 
 /// Maximum number of replies to one issue. One more is allowed if it closes the issue.
 const MAX_REPLIES: usize = 50;
+/// How many replies to one issue are told by SMS. The number is one that anybody may have typed. The interval is negative, so that
+/// an instance whose clock is behind still sends.
+const NOTICE_LIMIT: RateLimit = RateLimit { max: 3, period: DAY_MS, min_interval: -DAY_MS };
 
 /// The decrypted part of an issue, limited to what the caller may see.
 pub(crate) struct IssueDetails {
@@ -168,7 +176,18 @@ pub(crate) fn assign_issue(
     save_and_log(ctx, &access.into(), row, Action::IssueAssigned, &details)
 }
 
-/// Publishes a reply to a locked issue. If the staff reply to a closed issue without `closes`, the issue is reopened.
+fn notify_reporter(ctx: &mut Context<'_>, row: &Issue, statement: &Statement) -> Result<()> {
+    let key = ctx.vault.keyed_digest("issue_notices", &[row.id.as_str()]);
+    if ctx.sms.includes(Topic::Decision(Decision::IssueAnswered))
+        && code::consume_rate_limit(ctx.conn, &key, ctx.now, NOTICE_LIMIT)?.is_none()
+    {
+        raisers::notify_sender(ctx, &row.community_id, Decision::IssueAnswered, &statement.person, &[])?;
+    }
+    Ok(())
+}
+
+/// Publishes a reply to a locked issue, and tells the reporter. If the staff reply to a closed issue without `closes`, the issue is
+/// reopened, unless it was withdrawn.
 pub(crate) fn add_reply(ctx: &mut Context<'_>, access: &IssueAccess, mut row: Issue, input: &ReplyInput) -> Result<Issue> {
     check_company_access(access, &row)?;
     let responsible = row.party.ok_or(Refusal::IssueNotAssigned)?;
@@ -184,8 +203,8 @@ pub(crate) fn add_reply(ctx: &mut Context<'_>, access: &IssueAccess, mut row: Is
     }
     // A refusal must not let the company guess what it was not told.
     let original = decrypt_statement(ctx, &row)?;
-    let known = if access.is_company() { company::redact_statement(&original, &handling_record.shares) } else { original };
-    statement::check_answer(&known.person.to_person(), "text", &text)?;
+    let redacted = access.is_company().then(|| company::redact_statement(&original, &handling_record.shares));
+    statement::check_answer(&redacted.as_ref().unwrap_or(&original).person.to_person(), "text", &text)?;
     let body = match party {
         Party::PartyBranch | Party::ResidentsCommittee => Body::Authority,
         Party::OwnersCommittee => Body::Committee,
@@ -195,7 +214,8 @@ pub(crate) fn add_reply(ctx: &mut Context<'_>, access: &IssueAccess, mut row: Is
     let (is_relayed, text) = (relayed_by.is_some(), Some(text));
     handling_record.replies.push(PublishedReply { at: ctx.now, party, is_relayed, relayed_by, text, closes: input.closes });
     row.handling = handling_record.to_json()?;
-    row.state = if input.closes { IssueState::Closed } else { IssueState::Open };
+    row.state = if input.closes || handling_record.withdrawn_at.is_some() { IssueState::Closed } else { IssueState::Open };
+    notify_reporter(ctx, &row, &original)?;
     save_and_log(ctx, access, row, Action::IssueAnswered, &[("party", party.as_str().into()), ("closes", input.closes.into())])
 }
 

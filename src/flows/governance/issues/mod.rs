@@ -1,7 +1,7 @@
 //! Issues (议事厅): problems and objections that concern the estate rather than one poll. Anybody can [`raise`] one. The staff
 //! [`handle`] it: they publish a summary, a responsible party and a deadline, and that party answers in public. An issue blocks
 //! nothing, and can lead to a meeting, a survey or a vote ([`links`]). The property company sees only the issues assigned to it
-//! ([`company`]).
+//! ([`company`]). An owner finds their [`own`] issues after signing in.
 //!
 //! An objection to a named list is an issue with that list's id. It never changes the list's verdict.
 //!
@@ -11,6 +11,7 @@
 pub(crate) mod company;
 pub(crate) mod handle;
 pub(crate) mod links;
+pub(crate) mod own;
 pub(crate) mod raise;
 
 use std::collections::HashMap;
@@ -29,6 +30,7 @@ use crate::flows::governance::take_downs::{self, Mark};
 use crate::flows::{Context, Error, Result, StorageLocation};
 use crate::store::accounts::community;
 use crate::store::governance::issue::{self, Issue, IssueScope, IssueState, Party};
+use crate::store::owners::raiser;
 use crate::store::{Millis, TextEnum as _, text_enum};
 
 const PERSON_COLUMN: &str = "issues.person";
@@ -68,6 +70,12 @@ pub(crate) struct HandlingRecord {
     /// The deadline that the issue had when it was raised. It is recorded when the issue is accepted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) first_due: Option<String>,
+    /// When the reporter last added to the text.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) added_at: Option<Millis>,
+    /// When the reporter withdrew the objection. It is then closed for good. [`issue::count_withdrawn`] looks for the stored name.
+    #[serde(default, rename = "withdrawn", skip_serializing_if = "Option::is_none")]
+    pub(crate) withdrawn_at: Option<Millis>,
 }
 
 impl HandlingRecord {
@@ -88,6 +96,8 @@ pub(crate) struct IssueProgress {
     pub(crate) is_past_first_due: bool,
     /// The deadline that the issue had when it was raised, if the staff have changed it.
     pub(crate) first_due: Option<String>,
+    pub(crate) added_at: Option<Millis>,
+    pub(crate) withdrawn_at: Option<Millis>,
     /// The take-downs of its summary (under 0) and of its replies, by position.
     pub(crate) take_downs: HashMap<i64, Mark>,
     pub(crate) replies: Vec<PublishedReply>,
@@ -102,6 +112,8 @@ pub(crate) struct IssueCount {
     /// The issues that the staff have not accepted yet. `open` includes them.
     pub(crate) waiting: i64,
     pub(crate) closed: i64,
+    /// Among the objections to one list, those that were withdrawn. `closed` includes them.
+    pub(crate) withdrawn: i64,
 }
 
 fn storage_locations(id: &str) -> Locations<'_> {
@@ -130,7 +142,12 @@ pub(crate) fn count_issues(ctx: &mut Context<'_>, community: &str, list: Option<
 fn count_in_scope(ctx: &mut Context<'_>, community: &str, scope: IssueScope<'_>) -> Result<IssueCount> {
     let mut count_state = |state| issue::load_backlog(ctx.conn, community, scope, state).map(|(count, _)| count);
     let (new_count, in_progress) = (count_state(IssueState::New)?, count_state(IssueState::Open)?);
-    Ok(IssueCount { open: new_count.saturating_add(in_progress), waiting: new_count, closed: count_state(IssueState::Closed)? })
+    let closed = count_state(IssueState::Closed)?;
+    let withdrawn = match scope {
+        IssueScope::List(list) if closed > 0 => issue::count_withdrawn(ctx.conn, community, list)?,
+        IssueScope::All | IssueScope::Estate | IssueScope::List(_) | IssueScope::Party(_) => 0,
+    };
+    Ok(IssueCount { open: new_count.saturating_add(in_progress), waiting: new_count, closed, withdrawn })
 }
 
 /// One page of the objections to `list`, or of the estate's general issues, with numbers below `before`, newest first. Issues
@@ -188,8 +205,12 @@ fn find_first_due(ctx: &mut Context<'_>, row: &Issue, recorded: Option<String>) 
     Ok(by_law.map(|day| day.to_string()).filter(|day| *day < row.due).unwrap_or_else(|| row.due.clone()))
 }
 
+pub(crate) fn is_withdrawn(row: &Issue) -> bool {
+    HandlingRecord::parse(row).is_ok_and(|handling_record| handling_record.withdrawn_at.is_some())
+}
+
 pub(crate) fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssueProgress> {
-    let HandlingRecord { replies, links, first_due, .. } = HandlingRecord::parse(&row)?;
+    let HandlingRecord { replies, links, first_due, added_at, withdrawn_at, .. } = HandlingRecord::parse(&row)?;
     let first_due = Some(find_first_due(ctx, &row, first_due)?).filter(|first_due| *first_due != row.due);
     let take_downs = take_downs::load_marks(ctx, &row.id)?;
     // The same condition as in `issue::load_overdue_backlog`.
@@ -204,7 +225,8 @@ pub(crate) fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssuePr
             links_with_targets.push((link, target));
         }
     }
-    Ok(IssueProgress { row, is_overdue, is_past_first_due, first_due, take_downs, replies, links: links_with_targets })
+    let links = links_with_targets;
+    Ok(IssueProgress { row, is_overdue, is_past_first_due, first_due, added_at, withdrawn_at, take_downs, replies, links })
 }
 
 /// The three backlogs for the staff's task list (今天): new issues, issues in progress, and overdue issues.
@@ -224,6 +246,7 @@ pub(in crate::flows) fn load_backlogs(
 pub(in crate::flows) fn erase_personal_data(ctx: &mut Context<'_>, id: &str) -> Result<()> {
     let [person, text] = Statement::erased().seal(ctx, storage_locations(id))?;
     issue::erase(ctx.conn, id, &person, &text)?;
+    raiser::delete(ctx.conn, id)?;
     files::delete_all(ctx, Owner(Kind::Issue, id))
 }
 

@@ -12,10 +12,12 @@ use crate::flows::base::{expiry, fields, law, token};
 use crate::flows::governance::issues::{
     HandlingRecord, ReporterDetail, decrypt_statement, find_public_issue, links, storage_locations,
 };
+use crate::flows::owners::raisers;
 use crate::flows::{Context, Error, Fault, Refusal, Result};
 use crate::store::TextEnum as _;
 use crate::store::accounts::community;
 use crate::store::governance::issue::{self, Issue, IssueScope, IssueState};
+use crate::store::owners::raiser::StatementKind;
 
 /// Maximum total size of the photos of a community's issues that are not accepted yet. It is enough for several hundred photos.
 const MAX_WAITING_PHOTO_BYTES: i64 = 256 << 20;
@@ -86,6 +88,7 @@ pub(crate) fn submit_issue(
         erase_at: Some(expiry::issue_erasure_time(ctx.now)),
     };
     issue::add(ctx.conn, &row)?;
+    raisers::link_statement(ctx, community_id, (StatementKind::Issue, &row.id), &statement.person)?;
     audit::record(ctx, community_id, None, Action::IssueRaised, &row.id, &[("number", row.number.into())])?;
     Ok((row.number, secret))
 }

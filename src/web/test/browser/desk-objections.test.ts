@@ -29,10 +29,11 @@ it('a member answers with keys and clicks, and changes the answer later', async 
   await stage.object('车位怎么不算？');
   const { page, complaints, outside, close } = await sitDown(browser, program, stage.members[0]!);
   await page.getByRole('link', { name: '2 条异议等待答复' }).click();
-  await page
-    .getByText(/还有 \d+ 天(?: \d+ 小时)?，到/)
-    .first()
-    .waitFor();
+  await page.getByText('2 条异议等待答复：答复完，才能进入下一步').waitFor();
+  const { tasks } = await stage.chair.ok<{ tasks: { kind: string; when: { zh: string } }[] }>('GET', `/api/v1/communities/${stage.community}/tasks`);
+  const last = tasks.find(({ kind }) => kind === 'objections')!.when.zh;
+  expect(last).toMatch(/月\d+日前$/);
+  await page.getByRole('cell', { name: last }).first().waitFor();
   expect(await page.locator('.list thead td').evaluate((cell) => getComputedStyle(cell).borderTopWidth)).toBe('0px');
   expect(await axeViolations(page)).toEqual([]);
 

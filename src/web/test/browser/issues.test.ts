@@ -5,6 +5,7 @@ import type { Schema } from '../../src/base/asked.ts';
 import { goTo, inspect, open as openDesk, sitDown } from './desk.ts';
 import { itOnBothEngines } from './engines.ts';
 import { Estate } from './estate.ts';
+import { proveOwner } from './identity.ts';
 import { PASSWORD } from './program.ts';
 import { inSight } from './sight.ts';
 import { axeViolations, launch, open, shoot } from './site.ts';
@@ -114,6 +115,14 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await chair.page.getByRole('button', { name: '下一步：预览' }).click();
   await chair.page.getByRole('button', { name: '发布' }).click();
   await chair.page.getByRole('heading', { name: '通知业主' }).waitFor();
+  await chair.page.getByRole('img', { name: '发到业主群的图片' }).waitFor();
+  const survey = (await chair.page.getByLabel('发到业主群的话').inputValue()).split('/').pop() ?? '';
+  await inspect(chair.page, 'group-post-list');
+  await goTo(chair.page, '小区事务', '公告栏');
+  await chair.page.getByRole('button', { name: '发到业主群' }).click();
+  expect(await dialog.getByLabel('发到业主群的话').inputValue()).toMatch(new RegExp(`^【湖光示范小区】小区主页\n.*\n.*${estate.page}$`));
+  await inspect(chair.page, 'group-post');
+  await chair.page.keyboard.press('Escape');
   await lead('发起表决');
   await chair.page.getByLabel('电话').fill('0431-88880000');
   await chair.page.getByLabel(/^在哪里/).fill('门卫室');
@@ -177,6 +186,29 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await again.goto(program.url + estate.page);
   await again.getByRole('link', { name: /3 栋屋顶漏水.*已办结/ }).waitFor();
   await inspectPhone(again, 'home');
+
+  // The name and number that were typed lead to the issue once the owner signs in. An objection then needs neither.
+  await again.goto(`${program.url}${estate.page}#/me`);
+  await proveOwner(again, program, estate.findOwner('3', '601'));
+  await again.getByRole('link', { name: /我提的：3 栋屋顶漏水/ }).click();
+  await again.getByText(`我是${name}，卧室顶上一下雨就滴水。`, { exact: true }).waitFor();
+  await again.goto(`${program.url}${estate.page}#/issues/list/${survey}`);
+  await again.getByLabel('您的异议').fill('问题问得不全。');
+  await again.getByRole('button', { name: `以${name}的名义提交` }).waitFor();
+  await inspectPhone(again, 'signed-in');
+  await again.getByRole('button', { name: `以${name}的名义提交` }).click();
+  await again.getByText('不用记编号').waitFor();
+  await again.getByRole('link', { name: '看进展' }).click();
+  await again.getByRole('link', { name: '补充', exact: true }).click();
+  await again.getByLabel('还要说什么').fill('还该问问费用。');
+  await again.getByRole('button', { name: `以${name}的名义提交` }).click();
+  await again.getByText(/问题问得不全。[^]*补充】还该问问费用。/).waitFor();
+  await inspectPhone(again, 'own-words');
+  await again.getByRole('link', { name: '撤回异议' }).click();
+  await again.getByRole('heading', { name: '要撤回这条异议吗？' }).waitFor();
+  await inspectPhone(again, 'withdraw');
+  await again.getByRole('button', { name: `以${name}的名义撤回` }).click();
+  await again.getByText('已撤回', { exact: true }).waitFor();
 
   await chair.page.reload();
   await chair.page.getByRole('listitem').filter({ hasText: '绿园物业小赵' }).getByRole('button').click();

@@ -89,6 +89,22 @@ pub(super) const TABLE: &[Known] = &[
     Known { method: "GET", path: "/api/v1/public/communities/{community}/issues", who: Anybody, body: none, done: 200 },
     Known { method: "POST", path: "/api/v1/public/communities/{community}/issues", who: Anybody, body: |_| leak(), done: 201 },
     Known { method: "GET", path: "/api/v1/public/communities/{community}/issues/{issue}", who: Anybody, body: none, done: 200 },
+    Known { method: "GET", path: "/api/v1/public/communities/{community}/owner/issues", who: Anybody, body: none, done: 401 },
+    Known { method: "GET", path: "/api/v1/public/communities/{community}/owner/objections", who: Anybody, body: none, done: 401 },
+    Known {
+        method: "POST",
+        path: "/api/v1/public/communities/{community}/issues/{issue}/additions",
+        who: Anybody,
+        body: |_| json!({ "text": "又漏了" }),
+        done: 401,
+    },
+    Known {
+        method: "POST",
+        path: "/api/v1/public/polls/{poll}/objections/{objection}/additions",
+        who: Anybody,
+        body: |_| json!({ "text": "房产证上是 89.56" }),
+        done: 401,
+    },
     // The table has only text for a file; the stories about issues add pictures.
     Known {
         method: "POST",

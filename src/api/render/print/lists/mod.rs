@@ -130,6 +130,7 @@ impl<'l> ListSheets<'l> {
         let objections = match (self.objections.open, self.objections.closed) {
             (0, 0) => "没有另行登记的异议".to_owned(),
             (open, 0) => format!("异议 {open} 件，未解决"),
+            (0, closed) if self.objections.withdrawn > 0 => format!("异议 {closed} 件，已答复或已撤回"),
             (0, closed) => format!("异议 {closed} 件，已答复"),
             (open, closed) => format!("异议 {} 件，其中 {open} 件未解决", open.saturating_add(closed)),
         };

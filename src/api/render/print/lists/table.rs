@@ -62,7 +62,11 @@ fn list_silent(ctx: &mut Context<'_>, list: &NamedList, rows: &[TableRow]) -> Re
 }
 
 fn to_objection_row(objection: &Issue) -> Vec<Cell> {
-    let state = if objection.state == IssueState::Closed { "已答复" } else { "未解决" };
+    let state = match objection.state {
+        IssueState::Closed if issues::is_withdrawn(objection) => "提出人已撤回",
+        IssueState::Closed => "已答复",
+        IssueState::New | IssueState::Open => "未解决",
+    };
     vec![Cell::Number(objection.number), Cell::text(objection.summary.as_deref().unwrap_or_default()), Cell::text(state)]
 }
 

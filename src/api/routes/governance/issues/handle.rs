@@ -9,7 +9,7 @@ use crate::api::routes::governance::issues::{IssueCounts, IssuePath, PublicIssue
 use crate::api::views::law::DueDay;
 use crate::api::{
     Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router,
-    add_routes, parse_cursor_key,
+    add_routes, parse_cursor_key, to_rfc3339,
 };
 use crate::flows::accounts::access::{self, IssueAccess};
 use crate::flows::accounts::idempotency::Reply;
@@ -73,6 +73,9 @@ struct StaffIssue {
     /// The reporter's masked name, for example `王**`. The property company does not get it.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     name: Option<String>,
+    /// When the reporter last added to the text, if they did.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    added_at: Option<String>,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
 }
@@ -93,7 +96,10 @@ struct IssueDetails {
     name: String,
     room: String,
     contact: String,
+    /// With the reporter's additions.
     text: String,
+    /// Whether the reporter was signed in as an owner. If not, name, room and contact are as somebody typed them.
+    signed_in: bool,
     /// The details that the reporter agreed to share with the property company.
     shares: Vec<ReporterDetail>,
     /// The ids of the photos.
@@ -152,7 +158,8 @@ pub(super) fn routes(router: &mut Router) {
 
 fn to_staff_issue(access: &IssueAccess, issue: IssueProgress) -> StaffIssue {
     let (name, version) = ((!access.is_company()).then(|| issue.row.masked_name.clone()), issue.row.version);
-    StaffIssue { public: issue.into(), name, version }
+    let added_at = issue.added_at.map(to_rfc3339);
+    StaffIssue { public: issue.into(), name, added_at, version }
 }
 
 fn respond_with_issue(ctx: &mut Context<'_>, access: &IssueAccess, row: Issue) -> Result<Reply> {
@@ -208,6 +215,7 @@ fn look_at_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
             room: statement.person.room.clone(),
             contact: statement.person.contact.clone(),
             text: statement.text.to_string(),
+            signed_in: statement.person.sign_in.is_some(),
             shares,
             photos: photos.into_iter().map(|photo| photo.id).collect(),
             disclosure_due: disclosure_due.map(|due| DueDay::new(due.value, &due)),
@@ -254,7 +262,8 @@ fn assign_issue(call: Call, path: PathParams<IssuePath>, body: Body<IssueAssignm
 
 /// Publish a progress report or the answer to an issue.
 ///
-/// If the staff reply to a closed issue without `closes`, the issue is reopened.
+/// If the staff reply to a closed issue without `closes`, the issue is reopened, unless it was withdrawn. The reporter is told by
+/// SMS, where the registered templates allow it.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/issues/{issue}/replies",
     tag = "issues", params(IssuePath), request_body = NewIssueReply,
     responses((status = 200, description = "Published", body = StaffIssue, headers(("ETag" = String)))))]

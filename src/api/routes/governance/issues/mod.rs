@@ -1,8 +1,9 @@
-//! Issues (议事厅) and objections to named lists: for visitors ([`public`]), and for the staff and the property company
+//! Issues (议事厅) and objections to named lists: for visitors ([`public`]), their raisers ([`own`]), the staff and the property company
 //! ([`handle`]). [`company`] lists and removes the company's accounts.
 
 mod company;
 mod handle;
+mod own;
 mod public;
 
 use serde::{Deserialize, Serialize};
@@ -18,6 +19,7 @@ use crate::store::governance::issue::{Issue, IssueState, Party};
 
 pub(in crate::api::routes) fn routes(router: &mut Router) {
     public::routes(router);
+    own::routes(router);
     handle::routes(router);
     company::routes(router);
 }
@@ -49,6 +51,9 @@ struct PublicIssue {
     at: String,
     /// `new` until the staff accept the issue. An objection to a list is unresolved until it is `closed`.
     state: IssueState,
+    /// When the objector withdrew the objection. It is then `closed`, and lacks `summary` and `party` if it was never accepted.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    withdrawn_at: Option<String>,
     /// A summary written by the staff. Missing while the issue is `new`.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     summary: Option<String>,
@@ -116,16 +121,20 @@ struct IssueCounts {
     /// The number of issues that the staff have not accepted yet. `open` includes them.
     waiting: i64,
     closed: i64,
+    /// Among the objections to one list, the number that were withdrawn, if any. `closed` includes them.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    withdrawn: Option<i64>,
 }
 
 impl From<IssueCount> for IssueCounts {
-    fn from(IssueCount { open, waiting, closed }: IssueCount) -> Self {
-        Self { open, waiting, closed }
+    fn from(IssueCount { open, waiting, closed, withdrawn }: IssueCount) -> Self {
+        Self { open, waiting, closed, withdrawn: (withdrawn > 0).then_some(withdrawn) }
     }
 }
 
 impl From<IssueProgress> for PublicIssue {
-    fn from(IssueProgress { row, is_overdue, is_past_first_due, first_due, take_downs, replies, links }: IssueProgress) -> Self {
+    fn from(progress: IssueProgress) -> Self {
+        let IssueProgress { row, is_overdue, is_past_first_due, first_due, withdrawn_at, take_downs, replies, links, .. } = progress;
         let find_mark = |part: i64| take_downs.get(&part).map(TakeDownMark::from);
         let to_reply = |(position, PublishedReply { at, party, is_relayed, relayed_by, text, closes })| IssueReply {
             at: to_rfc3339(at),
@@ -141,6 +150,7 @@ impl From<IssueProgress> for PublicIssue {
             list: row.list_id,
             at: to_rfc3339(row.at),
             state: row.state,
+            withdrawn_at: withdrawn_at.map(to_rfc3339),
             summary: row.summary,
             summary_replaced: find_mark(0),
             party: row.party,

@@ -18,6 +18,7 @@ use crate::flows::base::files::Kind;
 use crate::flows::base::statement::Statement;
 use crate::flows::governance::issues::raise::{self, IssueInput};
 use crate::flows::governance::issues::{self, links};
+use crate::flows::owners::raisers;
 
 /// Query parameters of the public list of issues.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
@@ -34,18 +35,22 @@ struct PublicIssueQuery {
     limit: Option<String>,
 }
 
-/// A new issue. The reporter is not checked against the owner roll. The text and the personal details are not published.
+/// A new issue. The text and the personal details are not published. Without an owner's pass, `name`, `room` and `contact` are
+/// required, and are not checked against the owner roll. With a pass they are taken from the roll.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct IssueBody {
     /// To object to a published named list, give its id.
     list: Option<String>,
     /// The reporter's name. Stored encrypted, like `room`, `contact` and `text`.
+    #[serde(default)]
     #[schema(value_type = String, min_length = 1, max_length = 40)]
     name: Zeroizing<String>,
+    #[serde(default)]
     #[schema(value_type = String, min_length = 1, max_length = 60)]
     room: Zeroizing<String>,
     /// A phone number or another way to reach the reporter.
+    #[serde(default)]
     #[schema(value_type = String, min_length = 1, max_length = 100)]
     contact: Zeroizing<String>,
     /// A description of the problem. The property company can read it if the issue is assigned to the company.
@@ -114,14 +119,18 @@ fn show_public_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
 /// Anybody may do this, including people outside the buildings that the list covers. An exact duplicate of an issue that is not
 /// accepted yet gets the existing number.
 #[utoipa::path(post, path = "/api/v1/public/communities/{community}/issues",
-    tag = "issues", security(()), params(CommunityPath), request_body = IssueBody,
+    tag = "issues", security(()), request_body = IssueBody,
+    params(CommunityPath, ("Yepiao-Secret" = Option<String>, Header, nullable = false, description = "An owner's pass, to raise it as that owner")),
     responses((status = 201, description = "Number and secret", body = RaisedIssue)))]
 async fn raise_issue(call: Call, path: PathParams<CommunityPath>, body: Body<IssueBody>) -> Answer {
     call.check_attempt_limit()?;
     let submitter = call.count_submission(Submission::Issue);
+    let pass = call.secret();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let IssueBody { list, name, room, contact, text, shares } = body.read()?;
-        let input = IssueInput { list, statement: Statement::new(&name, &room, &contact, text), shares };
+        let mut statement = Statement::new(&name, &room, &contact, text);
+        raisers::sign_statement(ctx, &path.community, &pass, &mut statement)?;
+        let input = IssueInput { list, statement, shares };
         let (number, secret) = raise::submit_issue(ctx, &path.community, &input, submitter)?;
         Ok(Ok(reply::json(201, &RaisedIssue { number, secret })?))
     })

@@ -20,6 +20,7 @@ use crate::election::rules::Identification;
 use crate::election::weight::Weight;
 use crate::flows::accounts::access;
 use crate::flows::base::statement::Statement;
+use crate::flows::owners::raisers;
 use crate::flows::voting::casting::cast_details::{Cast, VoterCasts};
 use crate::flows::voting::objections::{self, ObjectionInput, is_after_announcement};
 use crate::flows::voting::polls;
@@ -50,11 +51,12 @@ impl ObjectionPath {
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 struct AnsweredQuery {
-    /// `true` lists only answered objections, `false` only unanswered ones.
+    /// `true` lists only answered and withdrawn objections, `false` only those that wait for an answer.
     answered: Option<bool>,
 }
 
-/// An objection to be submitted. The objector is not looked up on the roll.
+/// An objection to be submitted. Without an owner's pass, `name`, `room` and `contact` are required, and the objector is not looked
+/// up on the roll. With a pass they are taken from the roll.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewObjection {
@@ -62,12 +64,15 @@ struct NewObjection {
     #[schema(example = "roll")]
     about: String,
     /// The objector's name (姓名). Stored encrypted, and published masked, like `王**`.
+    #[serde(default)]
     #[schema(value_type = String, min_length = 1, max_length = 40)]
     name: Zeroizing<String>,
     /// The objector's room number (房号). Stored encrypted.
+    #[serde(default)]
     #[schema(value_type = String, min_length = 1, max_length = 60)]
     room: Zeroizing<String>,
     /// Phone number or another way to reach the objector. Stored encrypted.
+    #[serde(default)]
     #[schema(value_type = String, min_length = 1, max_length = 100)]
     contact: Zeroizing<String>,
     /// The objection's text, stored encrypted. Only a summary is published, together with the answer.
@@ -99,6 +104,9 @@ struct PublicObjection {
     /// The answer. Missing until the objection is answered.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     answer: Option<AnswerView>,
+    /// When the objector withdrew it. It then needs no answer. Missing again if it gets one all the same.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    withdrawn_at: Option<String>,
 }
 
 /// An objection in the staff's list.
@@ -109,6 +117,8 @@ struct ObjectionListItem {
     shown: PublicObjection,
     /// Whether the objection came after the announcement. If so, the answer must state the people and area it could affect.
     late: bool,
+    /// Whether it waits for its answer and the objector has added to the text.
+    added_to: bool,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
 }
@@ -135,7 +145,10 @@ struct ObjectionDetails {
     name: String,
     room: String,
     contact: String,
+    /// With the objector's additions.
     text: String,
+    /// Whether the objector was signed in as an owner. If not, name, room and contact are as somebody typed them.
+    signed_in: bool,
     /// The flat that the objection is about, if the objector named one apart from `room`.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     flat: Option<Address>,
@@ -261,13 +274,14 @@ impl From<&Objection> for PublicObjection {
             at: to_rfc3339(row.at),
             name: row.masked_name.clone(),
             answer,
+            withdrawn_at: row.withdrawn_at().map(to_rfc3339),
         }
     }
 }
 
 impl From<Objection> for ObjectionListItem {
     fn from(row: Objection) -> Self {
-        Self { shown: (&row).into(), late: is_after_announcement(&row), version: row.version }
+        Self { shown: (&row).into(), late: is_after_announcement(&row), added_to: row.has_additions(), version: row.version }
     }
 }
 
@@ -296,8 +310,11 @@ impl ListRow for Objection {
         Column(["关于什么", "About"], |objection| label_cell(SUBJECT_LABELS, objection.about.as_str())),
         Column(["提出人", "By"], |objection| Cell::text(&objection.masked_name)),
         Column(["提出时间", "Made on"], |objection| Cell::Time(objection.at)),
-        Column(["情况", "State"], Self::state_cell),
-        Column(["答复时间", "Answered on"], |objection| Cell::from_option(objection.answered_at, Cell::Time)),
+        Column(["情况", "State"], |objection| match objection.withdrawn_at() {
+            Some(_) => Cell::Label(["已撤回", "Withdrawn"]),
+            None => objection.state_cell(),
+        }),
+        Column(["答复时间", "Answered on"], |objection| Cell::from_option(objection.decision.and(objection.answered_at), Cell::Time)),
         Column(["是否成立", "Decision"], |objection| {
             Cell::from_option(objection.decision, |decision| label_cell(DECISION_LABELS, decision.as_str()))
         }),
@@ -374,6 +391,7 @@ fn show_objection(call: Call, path: PathParams<ObjectionPath>) -> PendingAnswer 
             room: person.room.clone(),
             contact: person.contact.clone(),
             text: text.to_string(),
+            signed_in: person.sign_in.is_some(),
             flat: person.flat.clone().map(Address::from),
         };
         reply::json(200, &details)
@@ -452,17 +470,21 @@ fn list_public_objections(call: Call, path: PathParams<PublicPollPath>, page: Qu
 ///
 /// The reply does not reveal whether the person is on the roll. Repeating an unanswered objection returns its existing number.
 #[utoipa::path(post, path = "/api/v1/public/polls/{poll}/objections",
-    tag = "public", operation_id = "raise", security(()), params(PublicPollPath), request_body = NewObjection,
+    tag = "public", operation_id = "raise", security(()), request_body = NewObjection,
+    params(PublicPollPath, ("Yepiao-Secret" = Option<String>, Header, nullable = false, description = "An owner's pass, to raise it as that owner")),
     responses((status = 201, description = "The objection's number", body = CreatedObjection)))]
 async fn raise_objection(call: Call, path: PathParams<PublicPollPath>, body: Body<NewObjection>) -> Answer {
     call.check_attempt_limit()?;
     let denies_having_voted =
         body.read().is_ok_and(|objection| ObjectionTopic::parse(&objection.about) == Some(ObjectionTopic::Ballot));
     let submitter = call.count_submission(if denies_having_voted { Submission::Denial } else { Submission::Objection });
+    let pass = call.secret();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let NewObjection { about, name, room, contact, text, flat } = body.read()?;
         let mut statement = Statement::new(&name, &room, &contact, text);
         statement.person.flat = flat.map(Into::into);
+        let (_, community) = polls::load_public(ctx, &path.poll)?;
+        raisers::sign_statement(ctx, &community.id, &pass, &mut statement)?;
         let number = objections::submit(ctx, &path.poll, &ObjectionInput { about, statement }, submitter)?;
         Ok(Ok(reply::json(201, &CreatedObjection { number })?))
     })

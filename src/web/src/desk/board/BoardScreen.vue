@@ -2,6 +2,7 @@
 /** The notice board (公告栏): the QR poster for the stairwells, and all posted entries. */
 import { QrCode } from 'lucide';
 import { computed } from 'vue';
+import { said } from '../../audit/said.ts';
 import type { Page } from '../../base/asked.ts';
 import { ABOVE_VOTE, CORRECTED, KINDS, nameItem, pollNoticeUrl, tagResult, TAKEN_DOWN, type BoardItem } from '../../base/board.ts';
 import { say } from '../../base/lang.ts';
@@ -11,7 +12,7 @@ import { day } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { T as MEETINGS } from '../meetings/words.ts';
-import CopyButton from '../parts/CopyButton.vue';
+import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
 import VerdictCard from '../term/VerdictCard.vue';
 import TaskLines from '../today/TaskLines.vue';
@@ -24,7 +25,11 @@ const { community } = defineProps<{ community: string }>();
 const place = usePlace();
 const isRehearsal = computed(() => place.community.value?.rehearsal_of !== undefined);
 const tasks = computed(() => listTasks(place.community.value, ({ area }) => area === 'board'));
-const estatePageUrl = `${location.origin}/e/${community}`;
+const estatePost = {
+  title: said('小区主页', 'The estate’s page').zh,
+  lines: [said('看公告、参加表决、报修、提问题，都在这里。不用注册，不用下载。', 'Notices, votes and issues, without an account or an app.').zh],
+  path: `/e/${community}`,
+};
 const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
   read(api.GET('/api/v1/communities/{community}/board', { params: { path: { community }, query: cursor ? { cursor } : {} } }));
 </script>
@@ -38,8 +43,8 @@ const loadPage = (cursor: string | undefined): Promise<Page<BoardItem>> =>
   <VerdictCard v-else :icon="QrCode" :heading="say(T.estatePage)" :note="say(T.pageHint)">
     <div>
       <PrintButton :path="`/api/v1/communities/${community}/board/poster`" :name="say(T.printPoster)" />
-      <a class="button" :href="estatePageUrl" target="_blank" rel="noopener">{{ say(T.openPage) }}</a>
-      <CopyButton class="button" :text="estatePageUrl">{{ say(T.copyPage) }}</CopyButton>
+      <a class="button" :href="estatePost.path" target="_blank" rel="noopener">{{ say(T.openPage) }}</a>
+      <GroupPostButton :post="estatePost" />
     </div>
   </VerdictCard>
   <section v-if="tasks.length > 0" class="card">

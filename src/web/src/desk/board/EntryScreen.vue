@@ -13,6 +13,8 @@ import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { day } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
+import type { Post } from '../parts/group-post.ts';
+import GroupPostButton from '../parts/GroupPostButton.vue';
 import NoticeText from '../parts/NoticeText.vue';
 import TakeDownButton from '../take-downs/TakeDownButton.vue';
 import { describeEntryRemains } from '../take-downs/words.ts';
@@ -31,6 +33,10 @@ const isPermanent = ({ origin }: BoardEntry): boolean => origin === 'result' || 
 function describeState({ number, content, corrected_by: correction }: BoardEntry): Said {
   if (correction) return T.entryIsCorrected(number);
   return content ? T.entryIsPublic(number) : T.entryIsDown(number);
+}
+function writePost({ content, kind, posted_at: postedAt, corrected_by: correction }: BoardEntry): Post | undefined {
+  if (!content || correction) return undefined;
+  return { title: content.title, lines: [`${KINDS[kind].zh} · ${day(postedAt).zh}`], path: `/e/${community}#/board/${id}` };
 }
 const readEntry = (entry: string) => read(api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry } } }));
 const entryQuery = ask(async () => {
@@ -54,6 +60,7 @@ const entryQuery = ask(async () => {
         <a v-if="!place.community.value?.rehearsal_of" class="button" :href="`/e/${community}#/board/${id}`" target="_blank" rel="noopener">{{
           say(T.onPage)
         }}</a>
+        <GroupPostButton :post="writePost(entry)" />
         <RouterLink
           v-if="canEdit && !entry.corrected_by && !isPermanent(entry) && entry.origin !== 'term'"
           class="button"

@@ -11,6 +11,7 @@ import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TakenDownNote from '../../base/parts/TakenDownNote.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { isToldBySms } from '../../base/sms-promise.ts';
 import { formatIssueNumber, formatReplyAuthor, type PersonalDetail, type Party } from '../../estate/issues/issue.ts';
 import { PERSONAL_DETAILS, PARTIES, T as PUBLIC } from '../../estate/issues/words.ts';
 import { W as FORM } from '../../public/objections/words.ts';
@@ -210,9 +211,9 @@ function quoteResolution(resolution: string): void {
         :hint="say(T.relayHint)"
         :choices="parties"
       />
-      <label class="tick"><input v-model="fields.closes" type="checkbox" />{{ say(issue.list ? T.markResolved : T.closeIssue) }}</label>
+      <label v-if="!issue.withdrawn_at" class="tick"><input v-model="fields.closes" type="checkbox" />{{ say(issue.list ? T.markResolved : T.closeIssue) }}</label>
       <FormProblem :problem="problem" />
-      <p class="hint">{{ say(T.publishedAtOnce) }}</p>
+      <p class="hint">{{ say(T.publishedAtOnce) }} {{ say(isToldBySms('issue') ? T.raiserIsTold : T.raiserIsNotTold) }}</p>
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending || !details.value">{{
           say(currentIssue.state === 'new' ? T.takeUpAndPublish : T.saveAndPublish)

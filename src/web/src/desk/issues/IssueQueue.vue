@@ -10,6 +10,7 @@ import StateTag from '../../estate/issues/StateTag.vue';
 import { PARTIES, T as PUBLIC } from '../../estate/issues/words.ts';
 import { dayNamed } from '../calendar.ts';
 import { api, read } from '../client.ts';
+import { T as OBJECTION } from '../objections/words.ts';
 import { tell } from '../told.ts';
 import { loadWork } from '../work.ts';
 import IssueDialog from './IssueDialog.vue';
@@ -42,6 +43,10 @@ async function showDone({ number }: Issue): Promise<void> {
   await close(true);
 }
 
+/** Whether the raiser has added something that no reply has followed yet. */
+const hasNewAddition = ({ added_at: addedAt, replies, state }: Issue): boolean =>
+  addedAt !== undefined && state !== 'closed' && replies.every(({ at }) => Date.parse(at) <= Date.parse(addedAt));
+
 const describeIssue = ({ number, name, party, due, first_due: firstDue, state }: Issue): string =>
   [
     say(formatIssueNumber(number)),
@@ -68,6 +73,7 @@ const describeIssue = ({ number, name, party, due, first_due: firstDue, state }:
               ' '
             }}<small :class="{ apart: issue.summary }">{{ describeIssue(issue) }}</small>
           </div>
+          <span v-if="hasNewAddition(issue)" class="tag warn">{{ say(OBJECTION.addedTo) }}</span>
           <StateTag :issue="issue" />
           <button type="button" class="small-button" @click="selectedIssue = issue">{{
             say({ new: T.readAndTakeUp, open: T.readAndAnswer, closed: T.viewIssue }[issue.state])

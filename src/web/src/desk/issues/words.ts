@@ -35,6 +35,8 @@ export const T = {
   ),
   takeUpAndPublish: said('受理并公开', 'Take it up and publish'),
   saveAndPublish: said('保存并公开', 'Save and publish'),
+  raiserIsTold: said('写了答复，留了手机号的提出人会收到短信。', 'A reply is told by SMS to a raiser who left a mobile number.'),
+  raiserIsNotTold: said('提出人不会收到短信。', 'The raiser gets no SMS.'),
   publishedAtOnce: said('保存以后，马上出现在小区主页上。', 'It appears on the estate’s page at once.'),
   issuePublished: said('已经公开。', 'it is published.'),
   editConflict: said(

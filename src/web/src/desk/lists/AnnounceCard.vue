@@ -1,36 +1,46 @@
 <script setup lang="ts">
-/** Helps the staff announce a list: a message for WeChat, a QR code, and printouts. */
+/** Helps the staff announce a list or its result: a post for WeChat, and printouts. */
 import { computed } from 'vue';
+import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
-import QrCode from '../../base/QrCode.vue';
-import CopyButton from '../parts/CopyButton.vue';
+import type { Post } from '../parts/group-post.ts';
+import GroupPost from '../parts/GroupPost.vue';
 import { usePlace } from '../work.ts';
 import type { ListPath, NamedList } from './list.ts';
 import PrintButton from './PrintButton.vue';
-import { T, writeMessage } from './words.ts';
+import { extentLabel, periodLabel, PURPOSES, T } from './words.ts';
 
 const { path, list } = defineProps<{ path: ListPath; list: NamedList; isNextStep?: boolean }>();
 const { community } = usePlace();
-const link = `${location.origin}/e/${path.community}#/lists/${path.list}`;
-const message = computed(() => writeMessage(list, community.value?.name ?? '', link));
+
+function writeInvitation(): string[] {
+  const kind = list.purpose === 'signed_vote' ? '' : T.noDecision.zh;
+  const invitation = said(
+    `请${extentLabel(list.extent).zh}业主在 ${periodLabel(list).zh} 填写。记名，不保密。${kind}`,
+    'Please answer in time. It is by name and not secret.',
+  );
+  return [invitation.zh, ...(list.phone_note ? [list.phone_note.zh] : [])];
+}
+
+const post = computed(
+  (): Post => ({
+    title: `${PURPOSES[list.purpose].zh}：${list.title}`,
+    lines: list.state === 'closed' ? [T.listClosed.zh] : writeInvitation(),
+    path: `/e/${path.community}#/lists/${path.list}`,
+  }),
+);
 </script>
 
 <template>
   <section class="card">
     <h2>{{ say(T.announceHeading) }}</h2>
     <p v-if="community?.rehearsal_of" class="panel warn">{{ say(T.rehearsalNote) }}</p>
-    <div class="once">
-      <div class="field">
-        <p v-if="list.state !== 'closed'" class="hint">{{ say(T.announceHint) }}</p>
-        <textarea :value="message" rows="6" readonly lang="zh-CN" :aria-label="say(T.message)" />
-        <p class="list-share">
-          <CopyButton class="button" :class="{ main: isNextStep }" :text="message">{{ say(T.copyMessage) }}</CopyButton>
-          <PrintButton v-if="list.state !== 'closed'" :path="path" sheet="notice" :label="say(T.printNotice)" :title="list.title" />
-          <PrintButton v-if="list.state !== 'closed'" :path="path" sheet="form" :label="say(T.printForm)" :title="list.title" />
-          <a class="button" :href="link" target="_blank" rel="noopener">{{ say(T.openPage) }}</a>
-        </p>
-      </div>
-      <figure><QrCode :text="link" :label="say(T.qrCode)" /></figure>
-    </div>
+    <p v-if="list.state !== 'closed'" class="hint">{{ say(T.announceHint) }}</p>
+    <GroupPost :post="post" :is-next-step="isNextStep">
+      <template v-if="list.state !== 'closed'">
+        <PrintButton :path="path" sheet="notice" :label="say(T.printNotice)" :title="list.title" />
+        <PrintButton :path="path" sheet="form" :label="say(T.printForm)" :title="list.title" />
+      </template>
+    </GroupPost>
   </section>
 </template>

@@ -1,42 +1,23 @@
 <script setup lang="ts">
 /** Objections as a queue: J and K choose one, Enter opens it. */
 import { computed, ref } from 'vue';
-import { said, type Said } from '../../audit/said.ts';
-import type { Schema } from '../../base/asked.ts';
-import { left } from '../../base/figures.ts';
+import type { Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
-import { serviceNow } from '../../base/service.ts';
-import { ABOUT, DECISIONS } from '../../public/objections/words.ts';
-import { day, deadline } from '../calendar.ts';
+import { ABOUT, DECISIONS, W } from '../../public/objections/words.ts';
+import { day } from '../calendar.ts';
 import { useKeys } from '../keys.ts';
 import { usesKeyboard } from '../parts/keyboard.ts';
 import type { Objection } from './answer.ts';
 import { T } from './words.ts';
 
-const { rows, periods, answers } = defineProps<{
+const { rows, answers } = defineProps<{
   rows: readonly Objection[];
-  periods: readonly Schema<'PeriodShown'>[];
+  /** By when those without an answer should have one. */
+  until: Said;
   /** Whether the reader may answer. */
   answers: boolean;
 }>();
 const emit = defineEmits<{ open: [Objection] }>();
-
-/** The period in which people object to something: the answer is due before it ends. */
-const PERIODS: Readonly<Record<string, string>> = {
-  roll: 'roll',
-  candidates: 'candidates',
-  notice: 'notice',
-  ballot: 'result_comment',
-  result: 'result_comment',
-};
-
-function until({ about }: Objection): Said {
-  const ends = periods.find(({ period }) => period === PERIODS[about])?.ends;
-  if (ends === undefined) return T.soon;
-  if (Date.parse(ends) <= serviceNow()) return T.over;
-  const [time, last] = [left(ends, serviceNow()), deadline(ends)];
-  return said(`${time.zh}，到 ${last.zh}`, `${time.en}, until ${last.en}`);
-}
 
 const chosen = ref(0);
 const move = (by: number): void => {
@@ -50,7 +31,7 @@ useKeys({
     if (row) emit('open', row);
   },
 });
-const name = (row: Objection): string => say(!answers ? T.read : row.answer ? T.again : T.open);
+const name = (row: Objection): string => say(!answers || (row.withdrawn_at && !row.answer) ? T.read : row.answer ? T.again : T.open);
 const several = computed(() => rows.length > 1);
 </script>
 
@@ -63,7 +44,7 @@ const several = computed(() => rows.length > 1);
           <th scope="col">{{ say(T.about) }}</th>
           <th scope="col">{{ say(T.by) }}</th>
           <th scope="col">{{ say(T.at) }}</th>
-          <th scope="col">{{ say(rows[0]?.answer ? T.answer : T.until) }}</th>
+          <th scope="col">{{ say(rows[0]?.answer || rows[0]?.withdrawn_at ? T.answer : T.until) }}</th>
           <td></td>
         </tr>
       </thead>
@@ -76,7 +57,8 @@ const several = computed(() => rows.length > 1);
           <td v-if="row.answer">
             <span class="tag">{{ say(DECISIONS[row.answer.decision] ?? T.answer) }}</span> <span lang="zh-CN">{{ row.answer.summary }}</span>
           </td>
-          <td v-else>{{ say(until(row)) }}</td>
+          <td v-else-if="row.withdrawn_at"><span class="tag">{{ say(W.withdrawn) }}</span></td>
+          <td v-else>{{ say(until) }} <span v-if="row.added_to" class="tag warn">{{ say(T.addedTo) }}</span></td>
           <td
             ><button
               type="button"

@@ -3,7 +3,6 @@
 import { computed, ref, shallowRef } from 'vue';
 import { useRoute } from 'vue-router';
 import { said } from '../../audit/said.ts';
-import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { api, read } from '../client.ts';
@@ -12,7 +11,8 @@ import ListFrame from '../parts/ListFrame.vue';
 import PageActions from '../parts/PageActions.vue';
 import SheetButton from '../parts/SheetButton.vue';
 import { tell } from '../told.ts';
-import { isInGroup, loadWork, usePlace } from '../work.ts';
+import { COLON } from '../words.ts';
+import { isInGroup, loadWork, tasksOf, usePlace } from '../work.ts';
 import type { Objection } from './answer.ts';
 import AnswerDialog from './AnswerDialog.vue';
 import ObjectionTable from './ObjectionTable.vue';
@@ -24,8 +24,8 @@ const path = { community, poll };
 const place = usePlace();
 const answers = computed(() => isInGroup(place.community.value));
 
-/** The days left are those of the period of what was published. */
-const periods = ask(async () => (await read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }))).periods);
+/** The task of 今天 has the day, and says what waits for the answers. */
+const task = computed(() => tasksOf(place.community.value)?.tasks.find((own) => own.kind === 'objections' && own.poll === poll));
 const states = computed(() => [
   { value: 'open', name: say(T.waiting) },
   { value: 'answered', name: say(T.answered) },
@@ -62,6 +62,7 @@ async function showEntered(number: number): Promise<void> {
     <button type="button" class="button" @click="entering = true">{{ say(T.enter) }}</button>
   </PageActions>
   <p class="soft">{{ say(T.intro) }}</p>
+  <p v-if="task" class="panel warn"><b>{{ say(task.title) }}</b>{{ say(COLON) }}{{ say(task.hint) }}</p>
   <ListFrame
     :key="turn"
     :page="page"
@@ -70,7 +71,7 @@ async function showEntered(number: number): Promise<void> {
     :sheet="{ path: `/api/v1/communities/${community}/polls/${poll}/objections`, name: say(T.heading) }"
   >
     <template #default="{ rows }">
-      <ObjectionTable :rows="rows" :periods="periods.value ?? []" :answers="answers" @open="open = $event" />
+      <ObjectionTable :rows="rows" :until="(task?.due && task.when) || T.soon" :answers="answers" @open="open = $event" />
     </template>
     <template #none><p class="empty">{{ say(answered ? T.noneAnswered : T.none) }}</p></template>
   </ListFrame>

@@ -11,9 +11,11 @@ export const T = {
   enterSave: said('记下异议', 'Record the objection'),
   entered: said('已记下，请把编号写在异议书上，并告诉提出人', 'recorded; write the number on the form and tell the objector'),
   holdsWhat: said('没有答复的异议会耽误什么', 'What an unanswered objection holds up'),
+  signedIn: said('业主登录后提的', 'raised by an owner who was signed in'),
+  addedTo: said('有补充', 'added to'),
   holds: said(
-    '对公示内容的异议答复完，才能进入下一步、发布会议公告；全部答复完，结果才能生效。投票和计票不用等答复。',
-    'Those about what was published hold up the steps to the announcement; any of them, a final result. Voting and counting do not wait.',
+    '对公示内容的异议答复完，才能进入下一步、发布会议公告；全部答复完，再公布结果，结果才能生效。投票和计票不用等答复。提出人撤回的，不用答复。',
+    'Those about what was published hold up the steps to the announcement; any of them, the result’s publication and its becoming final. Voting and counting do not wait. A withdrawn objection needs no answer.',
   ),
   looks: said(
     '打开一条会看到提出人的姓名和电话，系统会记下是谁、什么时候看的。',
@@ -31,7 +33,6 @@ export const T = {
   until: said('答复期限', 'Answer by'),
   answer: said('答复', 'Answer'),
   soon: said('尽快', 'soon'),
-  over: said('公示期已满，请尽快答复', 'the period is over: answer soon'),
   open: said('看全文，答复', 'Read and answer'),
   again: said('看全文，改答复', 'Read, or change the answer'),
   read: said('看全文', 'Read'),

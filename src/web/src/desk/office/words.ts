@@ -17,6 +17,8 @@ export const MESSAGES: Readonly<Record<MessageTopic, Said>> = {
   nomination_rejected: said('报名没有通过审查', 'Nomination rejected'),
   line_entered: said('已代业主登记', 'Line entered for an owner'),
   objection_answered: said('异议已答复', 'Objection answered'),
+  issue_answered: said('问题已答复', 'Issue answered'),
+  request_answered: said('申请已答复', 'Request answered'),
   phone_changed: said('手机号已更改', 'Phone number changed'),
 };
 
@@ -56,8 +58,8 @@ export const T = {
     'The signature is not filed with all carriers. Tell the operator. Filing takes 5 to 10 working days; if that is too late, plan for confirming in person and for paper.',
   ),
   noPhoneNotices: said(
-    '工作人员更改业主的手机号时，本网站不会发短信通知原来的号码。要通知，请系统管理员申请第 4 套短信模板。',
-    'When the staff change an owner’s phone number, this site does not tell the old number. For that the operator has to register the fourth set of SMS templates.',
+    '工作人员更改业主的手机号时，本网站不会发短信通知原来的号码；答复问题和申请，也不发短信。要通知，请系统管理员申请第 4 套短信模板。',
+    'When the staff change an owner’s phone number, this site does not tell the old number, nor does it tell of a reply to an issue or a request. For that the operator has to register the fourth set of SMS templates.',
   ),
   noNumbers: said('这里只看得到发没发到，看不到号码和内容。', 'This shows whether messages arrive, not their numbers or texts.'),
   lostMessages: said(

@@ -11,12 +11,15 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { saveBytes } from '../../base/save.ts';
 import { tiedElection } from '../../public/result/lot.ts';
 import ResultView from '../../public/result/ResultView.vue';
+import { electedOf, outcomeOf, tagOf } from '../../public/result/verdict.ts';
 import { api, download, read } from '../client.ts';
 import { linkTo } from '../link.ts';
+import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
 import SecrecyNote from '../parts/SecrecyNote.vue';
 import SheetButton from '../parts/SheetButton.vue';
 import { mayOpen } from '../road/access.ts';
+import { writePollPost } from '../road/post.ts';
 import { isCounted, readProgress } from '../road/progress.ts';
 import StepButton from '../road/StepButton.vue';
 import { tell } from '../told.ts';
@@ -39,6 +42,14 @@ const asked = ask(async () => {
 const place = usePlace();
 const roles = computed(() => rolesIn(place.community.value));
 const tied = computed(() => asked.value?.counted && tiedElection(asked.value.counted.result));
+const resultLines = computed(() => {
+  const counted = asked.value?.counted;
+  return counted?.result.certified.items.map((item) => {
+    const elected = item.type === 'committee' ? electedOf(item, counted.lot) : [];
+    const names = elected.length > 0 ? `（${elected.join('、')}）` : '';
+    return `${item.title}：${tagOf(outcomeOf(item, counted.lot)).word.zh}${names}`;
+  });
+});
 const mayPublish = computed(() => {
   const next = asked.value?.progress.road.next;
   return roles.value.includes('chair') && next?.action === 'publish_result' && next.blockers.every((blocker) => blocker.can_be_set_aside);
@@ -63,6 +74,7 @@ const saveRecord = (): Promise<void> =>
       <PageActions>
         <SheetButton :community="community" :poll="poll" sheet="summary" :name="say(T.sheet)" />
         <SheetButton v-if="progress.road.state !== 'counted'" :community="community" :poll="poll" sheet="poster" :name="say(T.poster)" />
+        <GroupPostButton :post="writePollPost(progress, resultLines)" />
         <a v-if="!hasEnded(progress.road.state)" class="button" :href="recordPath" download="record.zip" @click="tell(T.recordIs)"
           ><AppIcon :icon="Download" />{{ say(T.record) }}</a
         >

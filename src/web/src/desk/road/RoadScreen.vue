@@ -15,6 +15,8 @@ import { api, read } from '../client.ts';
 import { O } from '../items/offer-words.ts';
 import { lacksOffers } from '../items/offers.ts';
 import { linkTo } from '../link.ts';
+import GroupPostButton from '../parts/GroupPostButton.vue';
+import PageActions from '../parts/PageActions.vue';
 import RoundLink from '../result/RoundLink.vue';
 import { listTasks } from '../today/tasks.ts';
 import TaskLines from '../today/TaskLines.vue';
@@ -28,6 +30,7 @@ import DatesCard from './DatesCard.vue';
 import LossPart from './LossPart.vue';
 import { findNextStep } from './next-step.ts';
 import NextCard from './NextCard.vue';
+import { writePollPost } from './post.ts';
 import { readProgress } from './progress.ts';
 import { REMEDIES, REMOVED_BLOCKERS } from './remedies.ts';
 import ReturnDialog from './ReturnDialog.vue';
@@ -115,6 +118,7 @@ async function done(): Promise<void> {
 <template>
   <AskedPart v-slot="{ value: progress }" :asked="asked">
     <h1 class="unseen" lang="zh-CN">{{ progress.poll.title }}</h1>
+    <PageActions><GroupPostButton :post="writePollPost(progress)" /></PageActions>
     <div class="card road-card"><RoadStrip :progress="progress" /></div>
     <RoundLink :poll="progress.poll" />
     <StruckNote :struck="progress.poll.struck" />

@@ -16,9 +16,11 @@ import { deadline, moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import { linkTo } from '../link.ts';
+import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
 import SecrecyNote from '../parts/SecrecyNote.vue';
 import { closeOf, dayAt, lastDayBefore } from '../road/dates.ts';
+import { writePollPost } from '../road/post.ts';
 import { readProgress } from '../road/progress.ts';
 import { nameStair, W } from '../words.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
@@ -79,6 +81,7 @@ async function refresh(): Promise<void> {
     <p v-if="!value" class="empty">{{ say(T.when) }}</p>
     <template v-else>
       <PageActions>
+        <GroupPostButton v-if="isOpen" :post="writePollPost(value.progress)" />
         <button v-if="leads && isOpen" type="button" class="button" @click="extending = true"><AppIcon :icon="CalendarPlus" />{{ say(T.extend) }}</button>
         <button v-if="isOpen" type="button" class="button" @click="refresh"><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button>
         <button type="button" class="button" :disabled="sending" @click="save"><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button>

@@ -16,7 +16,8 @@ function describeLatestReply({ replies, party }: Issue): string {
   return party ? say(said(`由${PARTIES[party].zh}办理`, `Responsible: ${PARTIES[party].en}`)) : '';
 }
 
-function describeDay({ state, list, replies, due, first_due: firstDue }: Issue): string {
+function describeDay({ state, list, replies, due, first_due: firstDue, withdrawn_at: withdrawnAt }: Issue): string {
+  if (withdrawnAt) return say(short(day(withdrawnAt)));
   const lastReply = replies[replies.length - 1];
   if (lastReply && (state === 'closed' || list)) return say(short(day(lastReply.at)));
   // With its year, a date that was moved far away does not look near.

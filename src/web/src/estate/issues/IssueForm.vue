@@ -10,12 +10,11 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
-import { emptyStatement, readStatement } from '../../public/objections/statement.ts';
+import { beginStatement, describeWhatFollows, sendAs, useSender } from '../../public/objections/sender.ts';
 import StatementFields from '../../public/objections/StatementFields.vue';
 import { W } from '../../public/objections/words.ts';
 import { prepared } from '../../public/parts/photo.ts';
 import PhotoPick from '../../public/parts/PhotoPick.vue';
-import { loadOwner } from '../lists/owner.ts';
 import type { PersonalDetail } from './issue.ts';
 import { rememberMyIssue } from './my-issues.ts';
 import SharedDetailsField from './SharedDetailsField.vue';
@@ -27,9 +26,8 @@ const MAX_PHOTOS = 3;
 const { community, list = '' } = defineProps<{ community: string; list?: string }>();
 const path = `communities/${community}/issues` as const;
 const words = list ? OBJECTION_FORM : ISSUE_FORM;
-// Prefill name and flat: an owner who objects has often just entered them in order to vote.
-const { name, room } = loadOwner();
-const statement = reactive({ ...emptyStatement(), name, room });
+const sender = useSender(community);
+const statement = reactive(beginStatement(community));
 const clearDraft = keepDraft(`issue${list}`, statement);
 const sharedDetails = ref<PersonalDetail[]>([]);
 const { sending, problem, wrong, key, send } = useForm();
@@ -45,10 +43,13 @@ onBeforeUnmount(() => photos.value.forEach(({ url }) => removePhoto(url)));
 
 const createdIssue = shallowRef<Schema<'RaisedIssue'>>();
 async function createIssue(): Promise<Schema<'RaisedIssue'>> {
-  const body: Schema<'IssueBody'> = { ...readStatement(statement), shares: sharedDetails.value, ...(list && { list }) };
-  const created = await fetchJson(path, { body, headers: key(body) });
+  const created = await sender.send(statement, (written, headers) => {
+    const body: Schema<'IssueBody'> = { ...written, shares: sharedDetails.value, ...(list && { list }) };
+    return fetchJson(path, { body, headers: { ...headers, ...key(body) } });
+  });
   clearDraft();
-  rememberMyIssue(community, created.number);
+  // An owner finds it by signing in, and the phone may be a borrowed one.
+  if (!sender.owner) rememberMyIssue(community, created.number);
   createdIssue.value = created;
   window.scrollTo(0, 0);
   return created;
@@ -81,7 +82,7 @@ async function remindOrSubmit(): Promise<void> {
       ><span class="tile solid"><AppIcon :icon="Check" /></span><h2 class="grow">{{ say(W.taken) }}</h2></div
     >
     <p>{{ say(W.takenNumber) }} <b>{{ createdIssue.number }}</b></p>
-    <p>{{ say(T.receivedHint) }}</p>
+    <p>{{ say(describeWhatFollows('issue', sender, statement)) }}</p>
     <p v-if="!list"><b>{{ say(T.urgentHint) }}</b></p>
     <p v-if="sending">{{ say(T.sendingPhotos) }}</p>
     <template v-else>
@@ -95,7 +96,7 @@ async function remindOrSubmit(): Promise<void> {
   <template v-else>
     <p class="small">{{ say(words.readers) }}</p>
     <form class="task" @submit.prevent="remindOrSubmit">
-      <StatementFields :model-value="statement" :words="words" :wrong="wrong" is-own />
+      <StatementFields :model-value="statement" :words="words" :wrong="wrong" :sender="sender" />
       <fieldset class="field">
         <legend>{{ say(T.photos) }}</legend>
         <p class="hint">{{ say(T.photosHint) }}</p>
@@ -111,7 +112,7 @@ async function remindOrSubmit(): Promise<void> {
       <p v-if="isReminderShown" ref="reminder" class="panel warn" role="alert">{{ say(T.sharedDetailsReminder) }}</p>
       <PrivacyNote />
       <FormProblem :problem="problem" />
-      <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(sending ? W.sending : T.sendIssue) }}</button></div>
+      <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(sending ? W.sending : sender.owner ? sendAs(sender.owner.name) : T.sendIssue) }}</button></div>
     </form>
   </template>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Lists the estate's issues. Issues that were raised on this device come first. */
+/** Lists the estate's issues. The owner's own, and those that were raised on this device, come first. */
 import { Plus } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
@@ -13,6 +13,7 @@ import TextField from '../../base/parts/TextField.vue';
 import { describeIssueCounts, type Issue } from './issue.ts';
 import IssueCards from './IssueCards.vue';
 import { listMyIssues } from './my-issues.ts';
+import { loadOwnIssues } from './own.ts';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
@@ -24,7 +25,12 @@ async function loadPage(cursor: string | undefined): Promise<Schema<'PublicIssue
   return response;
 }
 
-const myIssuesQuery = ask(() => Promise.all(listMyIssues(community).map((number) => orNone(fetchJson(`${path}/${number}`)))));
+const MAX_OWN_SHOWN = 10;
+const myIssuesQuery = ask(async () => {
+  const own = await loadOwnIssues(community).catch(() => []);
+  const numbers = [...new Set([...own.map(({ number }) => number), ...listMyIssues(community)])].sort((a, b) => b - a);
+  return Promise.all(numbers.slice(0, MAX_OWN_SHOWN).map((number) => orNone(fetchJson(`${path}/${number}`))));
+});
 const myIssues = computed(() => (myIssuesQuery.value ?? []).flatMap((issue) => issue ?? []));
 const withoutMyIssues = (issues: readonly Issue[]): Issue[] => issues.filter(({ number }) => myIssues.value.every((myIssue) => myIssue.number !== number));
 
@@ -35,7 +41,7 @@ const openByNumber = (): void => void (location.hash = `#/issues/${numberInput.v
 <template>
   <div class="issues-head">
     <div>
-      <h1 tabindex="-1">{{ say(T.heading) }}</h1>
+      <h1 tabindex="-1">{{ say(T.tabHeading) }}</h1>
       <p v-if="counts" class="soft small">{{ say(describeIssueCounts(counts)) }}</p>
     </div>
     <a class="button" href="#/issues/new"><AppIcon :icon="Plus" />{{ say(T.raiseIssue) }}</a>

@@ -4,6 +4,7 @@ import { ChevronRight } from 'lucide';
 import { fetchJson } from '../../base/api.ts';
 import { ask, orNone, type Schema } from '../../base/asked.ts';
 import { day, dayNamed } from '../../base/figures.ts';
+import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -11,11 +12,15 @@ import TakenDownNote from '../../base/parts/TakenDownNote.vue';
 import { linkTo } from '../../public/place.ts';
 import { formatIssueNumber, formatReplyAuthor } from './issue.ts';
 import MeetingNotice from './MeetingNotice.vue';
+import { loadOwnIssues } from './own.ts';
+import OwnWords from './OwnWords.vue';
 import StateTag from './StateTag.vue';
-import { LINK_LABELS, PARTIES, STAGES, T } from './words.ts';
+import { LINK_LABELS, OWN, PARTIES, STAGES, T } from './words.ts';
 
 const { community, number } = defineProps<{ community: string; number: string }>();
-const issueQuery = ask(() => orNone(fetchJson(`communities/${community}/issues/${encodeURIComponent(number)}`)));
+const issueQuery = ask(() => orNone(fetchJson(`communities/${community}/issues/${encodeURIComponent(number)}`, { fresh: true })));
+const session = useSession(community);
+const ownQuery = ask(async () => (await loadOwnIssues(community)).find((own) => own.number === Number(number)));
 
 /** A meeting links to the board, because its agenda and resolutions are published there. */
 const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string => ({ meeting: linkTo('board', entry), list: `#/lists/${id}`, poll: `/p/${id}` })[kind];
@@ -36,7 +41,9 @@ const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string => ({ me
             ><dt>{{ say(T.responsibleParty) }}</dt><dd>{{ say(PARTIES[issue.party]) }}</dd></template
           >
           <dt>{{ say(T.raisedOn) }}</dt><dd>{{ say(day(issue.at)) }}</dd>
-          <dt>{{ say(T.answerDue) }}</dt><dd>{{ say(dayNamed(issue.due)) }}</dd>
+          <template v-if="!issue.withdrawn_at"
+            ><dt>{{ say(T.answerDue) }}</dt><dd>{{ say(dayNamed(issue.due)) }}</dd></template
+          >
           <template v-if="issue.first_due"
             ><dt>{{ say(T.firstDue) }}</dt><dd>{{ say(dayNamed(issue.first_due)) }}</dd></template
           >
@@ -53,6 +60,14 @@ const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string => ({ me
           </li>
         </ol>
       </section>
+      <OwnWords
+        v-if="ownQuery.value"
+        :statement="ownQuery.value"
+        :link="`#/issues/${issue.number}`"
+        :is-open="issue.state !== 'closed'"
+        :can-withdraw="issue.list !== undefined"
+      />
+      <a v-else-if="!session.isLoading && !session.owner" class="quiet" href="#/me">{{ say(OWN.signIn) }}</a>
       <div v-if="issue.list || issue.links.length > 0" class="card lines">
         <a v-if="issue.list" class="go" :href="`#/lists/${issue.list}`"><span class="grow">{{ say(T.toList) }}</span><AppIcon :icon="ChevronRight" /></a>
         <template v-for="link in issue.links" :key="link.id">

@@ -4,18 +4,27 @@
  * - An empty subpath shows all issues.
  * - `new` shows the form for a new issue.
  * - `list/ID` shows the form for an objection to the survey or signed vote with that ID.
- * - A number shows the issue with that number.
+ * - A number shows the issue with that number, and `poll/ID/NUMBER` the owner's own objection to a poll.
+ * - `/add` or `/withdraw` after either shows the form for that.
  */
+import OwnerGate from '../../base/identity/OwnerGate.vue';
+import AdditionForm from './AdditionForm.vue';
 import IssueForm from './IssueForm.vue';
 import IssueList from './IssueList.vue';
 import IssueView from './IssueView.vue';
+import OwnObjection from './OwnObjection.vue';
 
-defineProps<{ estate: { id: string }; subpath: string }>();
+const { subpath } = defineProps<{ estate: { id: string }; subpath: string }>();
+const [, poll, number = '', act] = /^(?:poll\/([\w-]+)\/)?(\d+)(?:\/(add|withdraw))?$/.exec(subpath) ?? [];
 </script>
 
 <template>
   <IssueList v-if="subpath === ''" :community="estate.id" />
   <IssueForm v-else-if="subpath === 'new'" :community="estate.id" />
   <IssueForm v-else-if="subpath.startsWith('list/')" :community="estate.id" :list="subpath.slice('list/'.length)" />
+  <OwnerGate v-else-if="act || poll" v-slot="{ name }" :community="estate.id" :needs="act === 'withdraw' ? 'code' : 'remembered'">
+    <AdditionForm v-if="act" :community="estate.id" :poll="poll" :number="number" :withdraws="act === 'withdraw'" :name="name" />
+    <OwnObjection v-else-if="poll" :community="estate.id" :poll="poll" :number="number" />
+  </OwnerGate>
   <IssueView v-else :community="estate.id" :number="subpath" />
 </template>

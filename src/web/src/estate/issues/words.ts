@@ -38,6 +38,7 @@ export const STAGES: Readonly<Record<Link['stage'], Said>> = {
 
 export const T = {
   heading: said('议事', 'Issues'),
+  tabHeading: said('议事：报修、提问题', 'Issues and repairs'),
   raiseIssue: said('提问题', 'Raise an issue'),
   reportOrRaise: said('报修、提问题', 'Report a fault or raise an issue'),
   noIssues: said(
@@ -45,6 +46,7 @@ export const T = {
     'If something needs doing in the estate, raise an issue. Progress and answer are published here.',
   ),
   myIssues: said('我提的', 'Raised by me'),
+  myObjection: said('我的异议', 'My objection'),
   otherIssues: said('小区的问题', 'The estate’s issues'),
   allIssues: said('全部', 'All'),
   findByNumber: said('按编号查', 'Find by number'),
@@ -87,14 +89,39 @@ export const T = {
   ),
   urgentHint: said('这里的答复可能要等几天。急事请同时给物业打电话。', 'An answer here may take days. If it is urgent, phone the property company too.'),
   sendingPhotos: said('正在传照片，请先不要关掉这一页…', 'The photos are being sent; please keep this page open…'),
-  receivedHint: said(
-    '请记下这个编号。以后在小区主页的“议事”里，能看到进展和答复。',
-    'Please note it. Progress and answer will be under “Issues” on the estate’s page.',
-  ),
   seeProgress: said('看进展', 'See its progress'),
   photoFailed: said('问题已经收到，但照片没有传上去。', 'The issue is received, but a photo was not.'),
   retryPhotos: said('再传一次照片', 'Send the photos again'),
   sendIssue: said('提交', 'Send'),
+} satisfies Record<string, Said>;
+
+/** Texts about an owner's own issue or objection. */
+export const OWN = {
+  words: said('我的原话（不公开）', 'My words (not published)'),
+  typed: said(
+    '这一条是用您的姓名和手机号填的，没有收验证码。不是您提的，请告诉工作人员。',
+    'It was sent with your name and number, without a code. If it is not yours, tell the staff.',
+  ),
+  signIn: said('是您提的？到“我家”看原话、补充', 'Is it yours? Read it and add to it under “My home”'),
+  notYours: said('这条异议不是您提的。', 'This objection is not yours.'),
+  add: said('补充', 'Add to it'),
+  addition: said('还要说什么', 'What else there is to say'),
+  notPublished: said('不公开，接在您的原话后面。', 'It is not published, and follows your earlier words.'),
+  sameReaders: said(
+    '不公开，接在您的原话后面。交给物业办的，物业也能看到。',
+    'It is not published, and follows your earlier words. If the property company handles the issue, it reads this too.',
+  ),
+  withdraw: said('撤回异议', 'Withdraw the objection'),
+  withdrawQuestion: said('要撤回这条异议吗？', 'Withdraw this objection?'),
+  withdrawFromPoll: said(
+    '撤回以后，工作人员不必答复，表决照常往下走。不能恢复；过了异议期也不能再提。',
+    'The staff then need not answer it, and the poll goes on. This cannot be undone, and after the time for objections you cannot raise it again.',
+  ),
+  withdrawFromList: said(
+    '撤回以后，这一条公开写“已撤回”，不再算未解决的异议。不能恢复，但可以另提一条。',
+    'It is then shown as withdrawn, and no longer as unresolved. This cannot be undone, but you can raise a new one.',
+  ),
+  reason: said('为什么撤回', 'Why you withdraw it'),
 } satisfies Record<string, Said>;
 
 const REPORTER_FIELDS = {
@@ -108,7 +135,7 @@ const REPORTER_FIELDS = {
 /** The labels of the form for an issue. */
 export const ISSUE_FORM = {
   ...REPORTER_FIELDS,
-  heading: T.raiseIssue,
+  heading: T.reportOrRaise,
   readers: said(
     '您填的都不公开，先交给业委会（筹备组）和街道社区的工作人员看。公开的是他们写的摘要和答复。',
     'Nothing that you enter is published. The committee (or preparatory group) and the supervising office read it, and publish a summary and the answer.',

@@ -17,7 +17,7 @@ import { linkTo } from '../place.ts';
 import { path, type Poll } from '../poll.ts';
 import { objectable } from '../states.ts';
 import { readObjectionLink } from './flat.ts';
-import { emptyStatement, readStatement } from './statement.ts';
+import { beginStatement, describeWhatFollows, sendAs, useSender } from './sender.ts';
 import StatementFields from './StatementFields.vue';
 import { ABOUT, W } from './words.ts';
 
@@ -28,7 +28,8 @@ const choices = computed(() => objectable(poll).map((value) => ({ value, name: s
 
 const about = ref<About | ''>(objectable(poll).find((own) => own === asked) ?? '');
 const flatName = flat && room(flat);
-const statement = reactive(emptyStatement());
+const sender = useSender(poll.community);
+const statement = reactive(beginStatement(poll.community));
 if (flatName && isOwn) statement.room = flatName.zh;
 if (flatName && asked === 'ballot') {
   const denial = isOwn ? said('我没有投过票', 'I did not vote') : said('这一户不可能投票', 'that household cannot have voted');
@@ -43,9 +44,11 @@ const { sending, problem, wrong, key, send } = useForm();
 const submit = (): Promise<void> =>
   send(async () => {
     // An owner who has rewritten their own flat means the new one.
-    const isAboutFlat = !isOwn || statement.room === flatName?.zh;
-    const body: Schema<'NewObjection'> = { about: about.value, ...readStatement(statement), ...(flat && isAboutFlat && { flat }) };
-    const taken = await json<Schema<'ObjectionTaken'>>(path('objections'), { body, headers: key(body) });
+    const isAboutFlat = !isOwn || sender.owner !== undefined || statement.room === flatName?.zh;
+    const taken = await sender.send(statement, (written, headers) => {
+      const body: Schema<'NewObjection'> = { about: about.value, ...written, ...(flat && isAboutFlat && { flat }) };
+      return json<Schema<'ObjectionTaken'>>(path('objections'), { body, headers: { ...headers, ...key(body) } });
+    });
     forget();
     number.value = taken.number;
     window.scrollTo(0, 0);
@@ -56,15 +59,16 @@ const submit = (): Promise<void> =>
   <div v-if="number !== undefined" class="card" role="status">
     <div class="row lead"><span class="tile solid"><AppIcon :icon="Check" /></span><h2 class="grow">{{ say(W.taken) }}</h2></div>
     <p>{{ say(W.takenNumber) }} <b>{{ number }}</b></p>
-    <p>{{ say(W.takenNext) }}</p>
+    <p>{{ say(describeWhatFollows('objection', sender, statement)) }}</p>
+    <a v-if="sender.owner" class="button" :href="`/e/${poll.community}#/issues/poll/${poll.id}/${number}`">{{ say(W.seeOwn) }}</a>
     <a class="button" :href="linkTo('objections')">{{ say(W.list) }}</a>
   </div>
   <form v-else class="task" @submit.prevent="submit">
     <p v-if="flatName && !isOwn">{{ say(FLAT) }}<b>{{ say(flatName) }}</b></p>
     <ChoiceField v-model="about" :label="say(W.aboutWhat)" :choices="choices" :wrong="wrong['about'] ?? ''" />
-    <StatementFields :model-value="statement" :words="W" :wrong="wrong" is-own />
+    <StatementFields :model-value="statement" :words="W" :wrong="wrong" :sender="sender" />
     <PrivacyNote />
     <FormProblem :problem="problem" />
-    <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(sending ? W.sending : W.send) }}</button></div>
+    <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(sending ? W.sending : sender.owner ? sendAs(sender.owner.name) : W.send) }}</button></div>
   </form>
 </template>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** What others objected to and what was answered; the form, if the address asks for it (`new`, or what it is about). */
-import { said } from '../../audit/said.ts';
+import { said, type Said } from '../../audit/said.ts';
 import { json } from '../../base/api.ts';
 import { say } from '../../base/lang.ts';
-import { query, type Page, type RowOf } from '../../base/asked.ts';
+import { query, type Page, type RowOf, type Schema } from '../../base/asked.ts';
 import { area, day, people } from '../../base/figures.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { linkTo } from '../place.ts';
@@ -16,6 +16,11 @@ defineProps<{ poll: Poll; more: string }>();
 type Row = RowOf<'/api/v1/public/polls/{poll}/objections'>;
 const page = (cursor: string | undefined): Promise<Page<Row>> => json(path(`objections${query({ cursor })}`));
 const COLON = said('：', ': ');
+
+function describeDisputed(disputed: Schema<'Weights'>): Said {
+  const [owners, size] = [people(disputed.people), area(disputed.area_centi_m2)];
+  return said(`这条异议最多影响 ${owners.zh}（${size.zh}）的票。`, `It can affect the votes of ${owners.en} (${size.en}) at most.`);
+}
 </script>
 
 <template>
@@ -30,16 +35,18 @@ const COLON = said('：', ': ');
             <div class="row">
               <b>{{ say(W.number) }}{{ row.number }}{{ say(W.numberEnd) }} · {{ say(ABOUT[row.about] ?? said(row.about, row.about)) }}</b>
               <span v-if="row.answer" class="tag" :class="{ good: row.answer.decision !== 'rejected' }">{{ say(DECISIONS[row.answer.decision] ?? said(row.answer.decision, row.answer.decision)) }}</span>
+              <span v-else-if="row.withdrawn_at" class="tag">{{ say(W.withdrawn) }}</span>
               <span v-else class="tag warn">{{ say(W.waits) }}</span>
             </div>
             <p class="small soft">{{ say(W.by) }} <span lang="zh-CN">{{ row.name }}</span> · {{ say(day(row.at)) }}</p>
             <template v-if="row.answer">
               <p><span class="soft">{{ say(W.summary) }}{{ say(COLON) }}</span><span lang="zh-CN">{{ row.answer.summary }}</span></p>
               <p><span class="soft">{{ say(W.answer) }}{{ say(COLON) }}</span><span class="text" lang="zh-CN">{{ row.answer.text }}</span> <span class="soft small keep">{{ say(day(row.answer.at)) }}</span></p>
-              <p v-if="row.answer.disputed">{{ say(W.disputed) }} {{ say(people(row.answer.disputed.people)) }}{{ say(said('，', ', ')) }}{{ say(area(row.answer.disputed.area_centi_m2)) }}</p>
+              <p v-if="row.answer.disputed && (row.answer.disputed.people > 0 || row.answer.disputed.area_centi_m2 > 0)">{{ say(describeDisputed(row.answer.disputed)) }}</p>
             </template>
           </li>
         </ul>
+        <a class="quiet" :href="`/e/${poll.community}#/me`">{{ say(W.own) }}</a>
       </template>
       <template #none><p class="card">{{ say(W.none) }}</p></template>
     </MoreRows>

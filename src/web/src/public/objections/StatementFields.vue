@@ -3,15 +3,18 @@
 import type { Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import type { Sender } from './sender.ts';
+import SenderLine from './SenderLine.vue';
 import type { Statement } from './statement.ts';
 
 type Words = Readonly<Record<keyof Statement, Said> & Partial<Record<`${keyof Statement}Hint`, Said>>>;
-const { words, isOwn = false } = defineProps<{
+const { words, sender } = defineProps<{
   words: Words;
   wrong: Readonly<Record<string, string>>;
-  /** Whether people write about themselves, so that the browser may fill in name and phone. */
-  isOwn?: boolean;
+  /** Present where people write about themselves. The browser may then fill in name and phone. */
+  sender?: Sender;
 }>();
+const isOwn = sender !== undefined;
 const fields = defineModel<Statement>({ required: true });
 // What is still to be typed comes first, where a phone shows it.
 const parts = isOwn && fields.value.name ? ['contact', 'who'] : ['who', 'contact'];
@@ -23,7 +26,8 @@ function hint(field: keyof Statement): string {
 
 <template>
   <TextField v-model="fields.text" :label="say(words.text)" :hint="hint('text')" :lines="5" :most="2000" :wrong="wrong['text']" />
-  <template v-for="part in parts" :key="part">
+  <SenderLine v-if="sender" :sender="sender" />
+  <template v-for="part in !sender || sender.isTyping ? parts : []" :key="part">
     <TextField
       v-if="part === 'contact'"
       v-model="fields.contact"

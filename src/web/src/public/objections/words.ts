@@ -16,7 +16,8 @@ export const W = {
   aboutWhat: said('关于什么', 'What it is about'),
   summary: said('异议内容', 'What it was about'),
   answer: said('答复', 'Answer'),
-  disputed: said('最多牵涉', 'Concerns at most'),
+  withdrawn: said('已撤回', 'withdrawn'),
+  own: said('我提的异议，在“我家”里', 'My objections are under “My home”'),
   name: said('您的姓名', 'Your name'),
   nameHint: said('公开时只显示姓，例如 王**', 'Only the first character is shown, e.g. 王**'),
   room: said('您家的房号', 'Your flat'),
@@ -29,7 +30,7 @@ export const W = {
   sending: said('正在发送…', 'Sending…'),
   taken: said('已经收到', 'It is received'),
   takenNumber: said('您的编号是', 'Your number is'),
-  takenNext: said('请记下这个编号。答复会公布在这一页的“异议与答复”里。', 'Please note it. The answer will appear on this page, under “Objections and answers”.'),
+  seeOwn: said('看我的异议', 'See my objection'),
   list: said('看全部异议', 'See all objections'),
   fix: said('有的地方要改一下', 'Some answers need another look'),
 } satisfies Record<string, Said>;

@@ -198,8 +198,9 @@ pub(super) fn build_objections_report(ctx: &mut Context<'_>, source: &SheetConte
         &[("upheld", ["成立", "Upheld"]), ("partly", ["部分成立", "Partly upheld"]), ("rejected", ["不成立", "Rejected"])];
     let mut report = Report::new("异议和答复");
     let rows = objections::page(ctx, source.poll, None, 0, i64::MAX)?.into_iter().map(|objection| {
+        let undecided = if objection.withdrawn_at().is_some() { "提出人已撤回" } else { "未答复" };
         let decision =
-            objection.decision.map_or_else(|| Cell::text("未答复"), |decision| label_cell(DECISION_LABELS, decision.as_str()));
+            objection.decision.map_or_else(|| Cell::text(undecided), |decision| label_cell(DECISION_LABELS, decision.as_str()));
         let [summary, answer] = [objection.summary, objection.answer].map(|text| Cell::from_option(text, Cell::Text));
         vec![
             Cell::Number(objection.number),

@@ -1,0 +1,61 @@
+<script setup lang="ts">
+/** A text and a picture with a QR code, for the estate's WeChat group. The slot takes further buttons. */
+import { computed, ref } from 'vue';
+import { said } from '../../audit/said.ts';
+import { say } from '../../base/lang.ts';
+import { pictureOf } from '../../base/picture.ts';
+import { usePlace } from '../work.ts';
+import CopyButton from './CopyButton.vue';
+import type { Post } from './group-post.ts';
+
+const { post } = defineProps<{ post: Post; isNextStep?: boolean | undefined }>();
+
+const T = {
+  message: said('发到业主群的话', 'The message for the owners’ group'),
+  copyMessage: said('复制，发到微信群', 'Copy for WeChat'),
+  picture: said('发到业主群的图片，带二维码', 'The picture for the owners’ group, with a QR code'),
+  savePicture: said('保存图片', 'Save the picture'),
+  copyPicture: said('复制图片', 'Copy the picture'),
+  copied: said('图片已复制，到微信群里粘贴。', 'The picture is copied; paste it into the group.'),
+  notCopied: said('这个浏览器不让复制图片，请点“保存图片”。', 'This browser does not let the page copy a picture; save it instead.'),
+  scan: said('长按识别二维码，或者用微信扫一扫', 'Hold or scan the code'),
+  openPage: said('打开业主的页面', 'Open the owners’ page'),
+};
+
+const { community } = usePlace();
+const estate = computed(() => community.value?.name ?? '');
+const link = computed(() => location.origin + post.path);
+const message = computed(() => [`【${estate.value}】${post.title}`, ...post.lines, link.value].join('\n'));
+const picture = computed(() => pictureOf([post.title, estate.value, ...post.lines], link.value, T.scan.zh));
+
+const isCopied = ref<boolean>();
+async function copyPicture(): Promise<void> {
+  // The page's policy forbids fetching a `data:` address.
+  const bytes = Uint8Array.from(atob(picture.value?.split(',')[1] ?? ''), (sign) => sign.charCodeAt(0));
+  try {
+    await navigator.clipboard.write([new ClipboardItem({ 'image/png': new Blob([bytes], { type: 'image/png' }) })]);
+    isCopied.value = true;
+  } catch {
+    isCopied.value = false;
+  }
+}
+</script>
+
+<template>
+  <div class="once group-post">
+    <div class="field">
+      <textarea :value="message" rows="6" readonly lang="zh-CN" :aria-label="say(T.message)" />
+      <p>
+        <CopyButton class="button" :class="{ main: isNextStep }" :text="message">{{ say(T.copyMessage) }}</CopyButton>
+        <template v-if="picture">
+          <button type="button" class="button" @click="copyPicture">{{ say(T.copyPicture) }}</button>
+          <a class="button" :href="picture" :download="`${post.title}.png`">{{ say(T.savePicture) }}</a>
+        </template>
+        <slot />
+        <a class="button" :href="link" target="_blank" rel="noopener">{{ say(T.openPage) }}</a>
+      </p>
+      <p v-if="isCopied !== undefined" class="hint" role="status">{{ say(isCopied ? T.copied : T.notCopied) }}</p>
+    </div>
+    <figure v-if="picture"><img :src="picture" :alt="say(T.picture)" /></figure>
+  </div>
+</template>

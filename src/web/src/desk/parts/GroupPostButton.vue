@@ -1,0 +1,26 @@
+<script setup lang="ts">
+/** Opens a post for the estate's WeChat group. A rehearsal has nothing to tell the owners. */
+import { ref } from 'vue';
+import { said } from '../../audit/said.ts';
+import { say } from '../../base/lang.ts';
+import { usePlace } from '../work.ts';
+import DialogFrame from './DialogFrame.vue';
+import type { Post } from './group-post.ts';
+import GroupPost from './GroupPost.vue';
+
+defineProps<{ post: Post | undefined }>();
+const { community } = usePlace();
+const isOpen = ref(false);
+
+const NAME = said('发到业主群', 'Tell the WeChat group');
+const HINT = said('复制文字或图片，粘贴到小区的微信群里。', 'Copy the text or the picture, and paste it into the estate’s group.');
+</script>
+
+<template>
+  <template v-if="post && !community?.rehearsal_of">
+    <button type="button" class="button" @click="isOpen = true">{{ say(NAME) }}</button>
+    <div v-if="isOpen" class="group-post-frame">
+      <DialogFrame :heading="say(NAME)" :hint="say(HINT)" wide @close="isOpen = false"><GroupPost :post="post" is-next-step /></DialogFrame>
+    </div>
+  </template>
+</template>

@@ -1,0 +1,35 @@
+/** What the owners' WeChat group is told about a poll at each of its public steps. */
+import { said, type Said } from '../../audit/said.ts';
+import { deadline, moment } from '../calendar.ts';
+import type { Post } from '../parts/group-post.ts';
+import { closeOf } from './dates.ts';
+import type { Progress } from './progress.ts';
+
+const FINAL = said('结果已经生效。', 'The result is final.');
+const NEWS: Readonly<Record<string, Said>> = {
+  roll_published: said('业主名册正在公示，请查一下自己家登记得对不对。', 'The roll is published; please check your home.'),
+  nominating: said('候选人报名已经开始，业主可以自荐或推荐。', 'Nominations have opened.'),
+  candidates_published: said('候选人名单正在公示，有不同意见可以提异议。', 'The candidates are published; you can object.'),
+  announced: said('会议公告已经发布，请看看要表决什么。', 'The meeting is announced.'),
+  open: said('正在投票。请扫自己家投票通知单上的二维码，也可以用纸质选票。', 'Voting is open. Scan the code on your own slip, or vote on paper.'),
+  published: said('结果已经公布，还没有生效。', 'The result is published, and not final yet.'),
+  final: FINAL,
+  filed: FINAL,
+};
+const KEEP_SLIP = said('自己家的通知单，不要拍照发到群里。', 'Never post a photo of your own slip.');
+
+/** `results` has a line for each item. There is no post while nothing new is public. */
+export function writePollPost({ poll, road: { state } }: Progress, results: readonly string[] = []): Post | undefined {
+  const news = NEWS[state];
+  if (!news) return undefined;
+  const closes = closeOf(poll);
+  const voting =
+    (state === 'announced' || state === 'open') && poll.meeting && closes
+      ? [
+          ...(state === 'announced' ? [said(`${moment(poll.meeting.opens).zh} 开始投票`, 'Voting begins')] : []),
+          said(`${deadline(closes).zh} 截止`, 'Voting ends'),
+          KEEP_SLIP,
+        ]
+      : [];
+  return { title: poll.title, lines: [...results, ...[news, ...voting].map(({ zh }) => zh)], path: `/p/${poll.id}` };
+}

@@ -1,0 +1,45 @@
+<script setup lang="ts">
+/** An owner's own objection to a poll: its state, the answer, and their words. */
+import { ChevronRight } from 'lucide';
+import { ask } from '../../base/asked.ts';
+import { day } from '../../base/figures.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import { ABOUT, W } from '../../public/objections/words.ts';
+import { formatIssueNumber } from './issue.ts';
+import { loadOwnObjections } from './own.ts';
+import { tagObjection } from './own-things.ts';
+import OwnWords from './OwnWords.vue';
+import { OWN, T } from './words.ts';
+
+const { community, poll, number } = defineProps<{ community: string; poll: string; number: string }>();
+const objectionQuery = ask(async () => (await loadOwnObjections(community)).find((own) => own.poll === poll && own.number === Number(number)) ?? null);
+</script>
+
+<template>
+  <h1 tabindex="-1">{{ say(T.myObjection) }} · {{ say(formatIssueNumber(Number(number))) }}</h1>
+  <AskedPart v-slot="{ value: objection }" :asked="objectionQuery">
+    <p v-if="!objection" class="panel warn">{{ say(OWN.notYours) }}</p>
+    <template v-else>
+      <section class="card">
+        <h2 lang="zh-CN">{{ objection.poll_title }}</h2>
+        <p><span class="tag" :class="tagObjection(objection).tone">{{ say(tagObjection(objection).words) }}</span></p>
+        <p v-if="objection.answer" class="text" lang="zh-CN">{{ objection.answer }}</p>
+        <dl class="facts">
+          <dt>{{ say(W.aboutWhat) }}</dt><dd>{{ say(ABOUT[objection.about] ?? W.aboutWhat) }}</dd>
+          <dt>{{ say(T.raisedOn) }}</dt><dd>{{ say(day(objection.at)) }}</dd>
+        </dl>
+      </section>
+      <OwnWords
+        :statement="objection"
+        :link="`#/issues/poll/${poll}/${number}`"
+        :is-open="!objection.decision && !objection.withdrawn"
+        :can-withdraw="objection.about !== 'ballot'"
+      />
+    </template>
+    <div class="card lines">
+      <a class="go" :href="`/p/${poll}#/objections`"><span class="grow">{{ say(W.list) }}</span><AppIcon :icon="ChevronRight" /></a>
+    </div>
+  </AskedPart>
+</template>

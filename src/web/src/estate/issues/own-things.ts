@@ -1,0 +1,55 @@
+/** An owner's issues and objections as rows of 我家. */
+import { said, type Said } from '../../audit/said.ts';
+import type { Schema } from '../../base/asked.ts';
+import { ABOUT, DECISIONS, W } from '../../public/objections/words.ts';
+import type { Thing } from '../me/thing.ts';
+import { formatIssueNumber } from './issue.ts';
+import { PARTIES, T } from './words.ts';
+
+const MAX_QUOTED = 40;
+
+function shorten(text: string): string {
+  const signs = [...(text.split('\n')[0] ?? '')];
+  return signs.length > MAX_QUOTED ? `${signs.slice(0, MAX_QUOTED).join('')}…` : signs.join('');
+}
+
+const quote = (text: string): Said => said(`“${shorten(text)}”`, `“${shorten(text)}”`);
+const label = (name: Said, value: Said): Said => said(`${name.zh}：${value.zh}`, `${name.en}: ${value.en}`);
+const asWritten = (text: string): Said => said(text, text);
+
+function tagIssue({ state, list, overdue, withdrawn }: Schema<'OwnIssue'>): Thing['tag'] {
+  if (withdrawn) return { words: W.withdrawn, tone: '' };
+  if (state === 'closed') return { words: list ? T.answered : T.closed, tone: 'good' };
+  if (overdue) return { words: T.overdue, tone: 'warn' };
+  return { words: state === 'new' ? T.waiting : T.open, tone: 'warn' };
+}
+
+export function describeOwnIssue(issue: Schema<'OwnIssue'>): Thing {
+  const { number, list, summary, text, reply, at } = issue;
+  const author = reply && (reply.relayed ? said(`${PARTIES[reply.party].zh}（代录）`, `${PARTIES[reply.party].en} (entered by the staff)`) : PARTIES[reply.party]);
+  return {
+    title: label(list ? T.myObjection : T.myIssues, summary ? asWritten(summary) : formatIssueNumber(number)),
+    at,
+    tag: tagIssue(issue),
+    lines: [quote(text)],
+    reply: reply && author && label(author, asWritten(shorten(reply.text))),
+    href: `#/issues/${number}`,
+  };
+}
+
+export function tagObjection({ decision, withdrawn }: Schema<'OwnObjection'>): NonNullable<Thing['tag']> {
+  if (decision) return { words: DECISIONS[decision] ?? T.answered, tone: decision === 'rejected' ? '' : 'good' };
+  return withdrawn ? { words: W.withdrawn, tone: '' } : { words: W.waits, tone: 'warn' };
+}
+
+export function describeOwnObjection(objection: Schema<'OwnObjection'>): Thing {
+  const { poll, number, about, text, answer, at } = objection;
+  return {
+    title: label(T.myObjection, ABOUT[about] ?? formatIssueNumber(number)),
+    at,
+    tag: tagObjection(objection),
+    lines: [quote(text)],
+    reply: answer === undefined ? undefined : label(W.answer, asWritten(shorten(answer))),
+    href: `#/issues/poll/${poll}/${number}`,
+  };
+}

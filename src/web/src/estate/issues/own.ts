@@ -1,0 +1,14 @@
+/** The issues and objections of the owner who is signed in. Without one, there are none. */
+import { fetchJson } from '../../base/api.ts';
+import type { Schema } from '../../base/asked.ts';
+import { useSession } from '../../base/identity/session.ts';
+
+export async function loadOwnIssues(community: string): Promise<Schema<'OwnIssue'>[]> {
+  const { findOwner, withPass } = useSession(community);
+  return (await findOwner()) ? (await withPass((options) => fetchJson(`communities/${community}/owner/issues`, options))).items : [];
+}
+
+export async function loadOwnObjections(community: string): Promise<Schema<'OwnObjection'>[]> {
+  const { findOwner, withPass } = useSession(community);
+  return (await findOwner()) ? (await withPass((options) => fetchJson(`communities/${community}/owner/objections`, options))).items : [];
+}

@@ -1,0 +1,32 @@
+<script setup lang="ts">
+/** Says in whose name a statement is sent, and lets that be changed. */
+import { said } from '../../audit/said.ts';
+import { room } from '../../base/figures.ts';
+import { say } from '../../base/lang.ts';
+import type { Sender } from './sender.ts';
+
+defineProps<{ sender: Sender }>();
+
+const T = {
+  fromRoll: said('工作人员能看到您的姓名、房号和名册上的手机号。', 'The staff see your name, your flat and your number on the roll.'),
+  notMe: said('不是我，另外填', 'Not me: enter other details'),
+  typed: said(
+    '业主填名册上的姓名和手机号，以后在“我家”里能看原话、补充。',
+    'An owner who gives the name and number on the roll can later read it, and add to it, under “My home”.',
+  ),
+};
+</script>
+
+<template>
+  <div v-if="sender.owner" class="field">
+    <b>{{ say(room(sender.owner.unit)) }} <span lang="zh-CN">{{ sender.owner.name }}</span></b>
+    <p class="hint">{{ say(T.fromRoll) }}</p>
+    <button type="button" class="quiet" @click="sender.choose()">{{ say(T.notMe) }}</button>
+  </div>
+  <div v-else-if="sender.isTyping" class="field">
+    <p class="hint">{{ say(T.typed) }}</p>
+    <button v-for="{ id, name } in sender.choices" :key="id" type="button" class="quiet" @click="sender.choose(id)">{{
+      say(said(`我是${name}，不用填`, `I am ${name}: nothing to enter`))
+    }}</button>
+  </div>
+</template>

@@ -1,0 +1,63 @@
+/** Who sends an issue or an objection: the owner who is signed in, or else whoever types their details. */
+import { computed, reactive, ref } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { room } from '../../base/figures.ts';
+import { loadIdentity } from '../../base/identity/identity.ts';
+import { useSession, type SignedInOwner } from '../../base/identity/session.ts';
+import { isToldBySms } from '../../base/sms-promise.ts';
+import { readMobile } from './phone.ts';
+import { emptyStatement, readStatement, type Statement } from './statement.ts';
+
+export interface Sender {
+  readonly owner: SignedInOwner | undefined;
+  /** Whether name, flat and contact have to be typed. Neither this nor `owner` holds while the cookie is being read. */
+  readonly isTyping: boolean;
+  /** Those in whose name it can be sent without typing. */
+  readonly choices: readonly SignedInOwner[];
+  /** Without an id, the details are typed. */
+  choose(this: void, id?: string): void;
+  /** Runs the request with the statement's part of the body, and with the owner's pass if there is one. */
+  send<T>(this: void, statement: Statement, request: (body: Partial<Statement> & { text: string }, headers: Record<string, string>) => Promise<T>): Promise<T>;
+}
+
+export function useSender(community: string): Sender {
+  const session = useSession(community);
+  const wantsToType = ref(false);
+  const owner = computed(() => (wantsToType.value ? undefined : session.owner));
+  return reactive({
+    owner,
+    isTyping: computed(() => !owner.value && !session.isLoading),
+    choices: computed(() => (session.owner ? [session.owner] : session.remembered)),
+    choose(id?: string): void {
+      wantsToType.value = id === undefined;
+      if (id !== undefined && id !== session.owner?.id) session.choose(id);
+    },
+    async send<T>(statement: Statement, request: (body: Partial<Statement> & { text: string }, headers: Record<string, string>) => Promise<T>): Promise<T> {
+      await session.findOwner();
+      return owner.value ? session.withPass(({ headers }) => request({ text: statement.text.trim() }, headers)) : request(readStatement(statement), {});
+    },
+  });
+}
+
+/** An empty statement, with the flat and name that were last typed in this tab. */
+export function beginStatement(community: string): Statement {
+  const { name, unit } = loadIdentity(community);
+  return { ...emptyStatement(), name, room: unit.room ? room(unit).zh : '' };
+}
+
+export const sendAs = (name: string): Said => said(`以${name}的名义提交`, `Send as ${name}`);
+
+/** What the sender is told about the answer, once the statement is received. */
+export function describeWhatFollows(subject: 'issue' | 'objection', { owner }: Sender, { contact }: Statement): Said {
+  const hasMobile = owner !== undefined || readMobile(contact) !== undefined;
+  const sms =
+    hasMobile && isToldBySms(subject)
+      ? said('有了答复，会发短信告诉您。', 'You will get an SMS when there is an answer.')
+      : said('答复不会另外通知，请过几天再来看。', 'No message will tell you of the answer, so look again in a few days.');
+  const where = owner
+    ? said('原话和答复都在“我家”里，不用记编号。', 'Your words and the answer are under “My home”; you need not note the number.')
+    : subject === 'issue'
+      ? said('答复公开在小区主页的“议事”里，按这个编号找。', 'The answer is published under “Issues” on the estate’s page, with this number.')
+      : said('答复公开在“异议与答复”里，按这个编号找。', 'The answer is published under “Objections and answers”, with this number.');
+  return said(sms.zh + where.zh, `${sms.en} ${where.en}`);
+}
