@@ -15,10 +15,14 @@ pub(in crate::api) struct OfficeView {
     /// The id of a street office's district.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     district: Option<String>,
+    /// Where it receives owners.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    address: Option<String>,
 }
 
 impl From<&Office> for OfficeView {
     fn from(office: &Office) -> Self {
-        Self { id: office.id.clone(), kind: office.kind, name: office.name.clone(), district: office.district_id.clone() }
+        let address = Some(office.address.clone()).filter(|address| !address.is_empty());
+        Self { id: office.id.clone(), kind: office.kind, name: office.name.clone(), district: office.district_id.clone(), address }
     }
 }

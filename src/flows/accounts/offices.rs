@@ -12,12 +12,15 @@ use crate::store::accounts::office::{self, Office, OfficeAccount, OfficeKind};
 
 /// Maximum length of an office's name, in characters.
 const MAX_NAME_LEN: usize = 60;
+const MAX_ADDRESS_LEN: usize = 200;
 
 /// What the operator says about an office.
 pub(crate) struct OfficeInput {
     pub(crate) name: String,
     /// The id of a street office's district.
     pub(crate) district: Option<String>,
+    /// `None` keeps the address, and a blank one removes it.
+    pub(crate) address: Option<String>,
 }
 
 impl OfficeInput {
@@ -29,26 +32,33 @@ impl OfficeInput {
                 return Err(Refusal::Field { field: "district", reason: FieldFault::Unknown }.into());
             }
         }
-        Ok(Self { name, ..self })
+        let address = match &self.address {
+            Some(text) if fields::is_blank(text) => Some(String::new()),
+            Some(text) => Some(fields::line("address", text, MAX_ADDRESS_LEN)?),
+            None => None,
+        };
+        Ok(Self { name, address, ..self })
     }
 }
 
 pub(crate) fn create(ctx: &mut Context<'_>, caller: &Caller, kind: OfficeKind, input: OfficeInput) -> Result<Office> {
     access::require_operator(caller)?;
-    let OfficeInput { name, district } = input.validate(ctx, kind)?;
-    let row = Office { id: ctx.new_id(), version: 1, kind, name, district_id: district, created_at: ctx.now };
+    let OfficeInput { name, district, address } = input.validate(ctx, kind)?;
+    let address = address.unwrap_or_default();
+    let row = Office { id: ctx.new_id(), version: 1, kind, name, district_id: district, created_at: ctx.now, address };
     office::add(ctx.conn, &row)?;
     let details = [("district", row.district_id.clone().into())];
     audit::record(ctx, audit::SERVICE_CHAIN, Some(&caller.account), Action::OfficeCreated, &row.id, &details)?;
     Ok(row)
 }
 
-/// Changes name and district, unless somebody else changed them since `version`.
+/// Changes name, address and district, unless somebody else changed them since `version`.
 pub(crate) fn update(ctx: &mut Context<'_>, access: &OfficeAccess, version: i64, input: OfficeInput) -> Result<Office> {
     access::require_operator(access.caller())?;
     let current = access.office();
-    let OfficeInput { name, district } = input.validate(ctx, current.kind)?;
-    let row = Office { id: current.id.clone(), version, name, district_id: district, ..*current };
+    let OfficeInput { name, district, address } = input.validate(ctx, current.kind)?;
+    let address = address.unwrap_or_else(|| current.address.clone());
+    let row = Office { id: current.id.clone(), version, name, district_id: district, address, ..*current };
     if !office::update(ctx.conn, &row)? {
         return Err(Refusal::Stale.into());
     }

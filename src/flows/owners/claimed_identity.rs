@@ -62,6 +62,7 @@ impl ClaimedIdentity {
             unit: unit.address.clone(),
             name: Zeroizing::new(owner.name.clone()),
             phone_lender: None,
+            is_remembered: false,
         };
         positions.into_iter().filter_map(|position| unit.content.owners.get(position)).map(to_owner).collect()
     }

@@ -1,6 +1,6 @@
 //! How an owner without an account proves who they are on the estate's page: flat, name and a code to the phone on the roll
 //! give a pass. Until the code is entered, no reply reveals whether somebody is on the roll. A change of the owner's number
-//! ends the pass.
+//! ends the pass. A browser can also remember the owner ([`super::remembered`]), which gives passes of less power.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -10,19 +10,19 @@ use subtle::ConstantTimeEq as _;
 use zeroize::Zeroizing;
 
 use crate::election::roll::UnitAddress;
-use crate::flows::accounts::communities;
 use crate::flows::base::column;
 use crate::flows::owners::claimed_identity::ClaimedIdentity;
 use crate::flows::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::flows::owners::{phone_changes, rolls};
-use crate::flows::{Context, Refusal, Result};
+use crate::flows::{Context, Error, Refusal, Result};
 use crate::store::Millis;
+use crate::store::accounts::community;
 
 /// How long a pass is valid: an hour, enough to read a draft and to comment on it.
 pub(crate) const PASS_TTL_MS: Millis = 60 * 60 * 1000;
 
-/// An owner who has entered the code.
-#[derive(Serialize, Deserialize)]
+/// An owner who has entered the code, within the hour or before the browser remembered them.
+#[derive(Clone, Serialize, Deserialize)]
 pub(crate) struct Owner {
     /// The right holder's lookup key.
     pub(crate) holder: String,
@@ -33,6 +33,9 @@ pub(crate) struct Owner {
     /// The key of the co-owner whose phone got the code, because this owner has no number. That proves the one flat only.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) phone_lender: Option<String>,
+    /// Whether the pass came from the cookie. That follows from its scope, so that no earlier release takes it for a code's.
+    #[serde(skip)]
+    pub(crate) is_remembered: bool,
 }
 
 impl Owner {
@@ -52,16 +55,57 @@ impl Owner {
         let Some(lender) = &self.phone_lender else { return Ok(own) };
         Ok(own.saturating_add(phone_changes::find_number_version(ctx, community, lender)?))
     }
+
+    /// Whether the newest roll has this owner for the flat that they named, and the co-owner who lent the number.
+    pub(crate) fn is_on_roll(&self, ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+        let Some(unit) = rolls::version::find_typed_unit(ctx, community, &self.unit)? else { return Ok(false) };
+        let holders = unit.list_holder_keys(ctx.vault, community);
+        Ok(holders.contains(&self.holder) && self.phone_lender.iter().all(|lender| holders.contains(lender)))
+    }
 }
 
 /// What an owner's pass says.
-#[derive(Serialize, Deserialize)]
-struct Claims {
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct Claims {
     #[serde(flatten)]
-    owner: Owner,
-    /// How often the owner's number had been changed. Passes of earlier releases lack it; those releases counted no change.
+    pub(super) owner: Owner,
+    /// How often the owner's number had been changed, or they had signed out everywhere. Passes of earlier releases lack it;
+    /// those releases counted no change.
     #[serde(default)]
     number_version: i64,
+}
+
+impl Claims {
+    pub(super) fn has_same_number(&self, ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+        Ok(self.owner.find_number_version(ctx, community)? == self.number_version)
+    }
+
+    /// Writes a pass for an hour.
+    pub(super) fn into_pass(self, ctx: &Context<'_>, scope: &str) -> Result<IssuedPass> {
+        let until = ctx.now.saturating_add(PASS_TTL_MS);
+        Ok(IssuedPass { secret: write_pass(ctx, scope, &self, until)?, until, claims: self })
+    }
+}
+
+pub(crate) struct IssuedPass {
+    pub(crate) secret: Zeroizing<String>,
+    pub(crate) until: Millis,
+    pub(super) claims: Claims,
+}
+
+impl IssuedPass {
+    pub(crate) const fn owner(&self) -> &Owner {
+        &self.claims.owner
+    }
+}
+
+pub(super) fn remembered_scope(community: &str) -> String {
+    format!("remembered|{community}")
+}
+
+/// A rehearsal has no page of its own, but its owners sign in on the page of its poll.
+pub(super) fn check_estate(ctx: &mut Context<'_>, id: &str) -> Result<()> {
+    community::by_id(ctx.conn, id)?.map(drop).ok_or(Error::NotFound)
 }
 
 /// Sends a code to the owner's phone, if the roll has one. With the `challenge` of an earlier request, sends its second code.
@@ -71,7 +115,7 @@ pub(crate) fn send_code(
     identity: &ClaimedIdentity,
     challenge: Option<&str>,
 ) -> Result<SentCode> {
-    communities::load_public(ctx, community)?;
+    check_estate(ctx, community)?;
     let identity = identity.validate()?;
     let scope = CodeScope { community, purpose: Purpose::Owner, subject: &identity.subject(community) };
     let phone = identity.reserve_phone(ctx, scope)?;
@@ -82,15 +126,15 @@ pub(crate) fn send_code(
     }
 }
 
-/// Checks the code, and returns a pass with the time at which it ends. A refusal is returned inside `Ok`, so that the transaction
-/// commits and the attempt is counted.
+/// Checks the code, and returns a pass. A refusal is returned inside `Ok`, so that the transaction commits and the attempt is
+/// counted.
 pub(crate) fn issue_pass(
     ctx: &mut Context<'_>,
     community: &str,
     identity: &ClaimedIdentity,
     code: (&str, &str),
-) -> Result<Result<(Zeroizing<String>, Millis), Refusal>> {
-    communities::load_public(ctx, community)?;
+) -> Result<Result<IssuedPass, Refusal>> {
+    check_estate(ctx, community)?;
     let identity = identity.validate()?;
     let scope = CodeScope { community, purpose: Purpose::Owner, subject: &identity.subject(community) };
     let (owner, phone) = match identity.check_code(ctx, scope, code)? {
@@ -102,17 +146,30 @@ pub(crate) fn issue_pass(
     if rolls::find_sms_number(ctx, community, owner.phone_holder())? != Some(phone) {
         return Ok(Err(Refusal::CodeWorthless));
     }
-    let until = ctx.now.saturating_add(PASS_TTL_MS);
-    Ok(Ok((write_pass(ctx, community, &Claims { owner, number_version }, until)?, until)))
+    Ok(Ok(Claims { owner, number_version }.into_pass(ctx, community)?))
 }
 
-/// Returns the owner to whom a pass was issued, unless their number was changed since.
+/// Returns the owner who has entered a code within the hour, unless their number was changed since.
 pub(crate) fn authenticate(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Owner> {
-    let Claims { owner, number_version } = read_pass(ctx, community, pass)?;
-    if owner.find_number_version(ctx, community)? != number_version {
+    let owner = authenticate_remembered(ctx, community, pass)?;
+    if owner.is_remembered { Err(Refusal::OwnerCodeNeeded.into()) } else { Ok(owner) }
+}
+
+/// Like [`authenticate`], but also takes the pass of a remembered owner. A code's pass may be that of a former owner.
+pub(crate) fn authenticate_remembered(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Owner> {
+    let (claims, is_remembered): (Claims, _) = match read_pass(ctx, community, pass) {
+        Ok(claims) => (claims, false),
+        Err(_) => (read_pass(ctx, &remembered_scope(community), pass)?, true),
+    };
+    if !claims.has_same_number(ctx, community)? || (is_remembered && !claims.owner.is_on_roll(ctx, community)?) {
         return Err(Refusal::OwnerPassEnded.into());
     }
-    Ok(owner)
+    Ok(Owner { is_remembered, ..claims.owner })
+}
+
+/// Refuses a former owner, whose pass only shows their old lines in lists.
+pub(crate) fn check_on_roll(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<()> {
+    if owner.is_remembered || owner.is_on_roll(ctx, community)? { Ok(()) } else { Err(Refusal::FormerOwner.into()) }
 }
 
 /// Writes a pass that names `holder` until a time. It is good only where it is read with the same `scope`.

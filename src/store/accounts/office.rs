@@ -26,6 +26,8 @@ pub(crate) struct Office {
     /// The district of a street office.
     pub(crate) district_id: Option<String>,
     pub(crate) created_at: Millis,
+    /// Where it receives owners. Empty if unknown.
+    pub(crate) address: String,
 }
 
 /// An account of an office's staff.
@@ -54,11 +56,12 @@ pub(crate) fn page(conn: &mut Connection, only: Option<&[String]>, after: &str, 
     Ok(rows.filter(offices::id.gt(after)).order(offices::id).limit(limit).load(conn)?)
 }
 
-/// Updates name and district, unless the office was changed since `office.version`. Returns whether it was updated.
+/// Updates name, address and district, unless the office was changed since `office.version`. Returns whether it was updated.
 pub(crate) fn update(conn: &mut Connection, office: &Office) -> Result<bool> {
     let row = offices::table.find(&office.id).filter(offices::version.eq(office.version));
     let change = (
         offices::name.eq(&office.name),
+        offices::address.eq(&office.address),
         offices::district_id.eq(&office.district_id),
         offices::version.eq(plus_one(offices::version)),
     );

@@ -1,8 +1,9 @@
 //! Petitions (联名). Each petition is also a named list; these tables hold only the additional data.
 
+use crate::assembly::course::Phase;
 use crate::assembly::petition::PetitionKind;
 use crate::store::base::prelude::*;
-use crate::store::base::schema::{petition_phones, petition_readings, petition_tallies, petitions};
+use crate::store::base::schema::{petition_phones, petition_readings, petition_tallies, petitions, poll_origins, polls};
 use crate::store::{Connection, Millis, Result, insert_many};
 
 /// A petition. Its phone directory is left out because it is large.
@@ -145,4 +146,15 @@ pub(crate) fn erase_personal_data(conn: &mut Connection, id: &str) -> Result<()>
 pub(crate) fn remove(conn: &mut Connection, id: &str) -> Result<()> {
     diesel::delete(petitions::table.find(id)).execute(conn)?;
     Ok(())
+}
+
+/// The id of the newest public poll that answers a petition and is not cancelled.
+pub(crate) fn find_answering_poll(conn: &mut Connection, community: &str, petition: &str) -> Result<Option<String>> {
+    let rows = polls::table
+        .inner_join(poll_origins::table.on(poll_origins::poll_id.eq(polls::id)))
+        .filter(polls::community_id.eq(community))
+        .filter(poll_origins::petition_id.eq(petition))
+        .filter(polls::public_since.is_not_null())
+        .filter(polls::state.ne(Phase::Cancelled));
+    Ok(rows.order(polls::id.desc()).select(polls::id).first(conn).optional()?)
 }

@@ -17,7 +17,7 @@ pub(crate) struct Contact {
     pub(crate) phones: String,
     /// When the contact was last changed.
     pub(crate) changed_at: Millis,
-    /// Counts the changes of the number for SMS.
+    /// Counts the changes of the number for SMS, and how often the right holder has signed out everywhere. Each ends their passes.
     pub(crate) number_version: i64,
     /// When the staff last changed or first gave that number.
     pub(crate) number_changed_at: Option<Millis>,
@@ -34,6 +34,13 @@ pub(crate) fn delete(conn: &mut Connection, ids: &[String]) -> Result<()> {
     for ids in ids.chunks(BATCH_SIZE) {
         diesel::delete(roll_contacts::table.filter(roll_contacts::id.eq_any(ids))).execute(conn)?;
     }
+    Ok(())
+}
+
+pub(crate) fn increment_number_version(conn: &mut Connection, community: &str, holder: &str) -> Result<()> {
+    let Some(Contact { id, number_version, .. }) = find(conn, community, holder)? else { return Ok(()) };
+    let next = roll_contacts::number_version.eq(number_version.saturating_add(1));
+    diesel::update(roll_contacts::table.find(&id)).set(next).execute(conn)?;
     Ok(())
 }
 

@@ -109,6 +109,20 @@ pub(crate) fn page(
     }
 }
 
+/// Stair and room of up to `limit` units of a building in the newest version, whose sort keys are in a range.
+pub(crate) fn list_rooms(
+    conn: &mut Connection,
+    community: &str,
+    building: &str,
+    (after, before): (&str, &str),
+    limit: i64,
+) -> Result<Vec<(String, String)>> {
+    let number = roll::latest_version_number(conn, community)?;
+    let rows = units!(community, number).filter(roll_units::place.gt(after)).filter(roll_units::place.lt(before));
+    let rows = rows.filter(roll_units::building.eq(building)).order(roll_units::place).limit(limit);
+    Ok(rows.select((roll_units::stair, roll_units::room)).load(conn)?)
+}
+
 /// Finds a unit by id in the newest version of the roll.
 pub(crate) fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<UnitRow>> {
     let number = roll::latest_version_number(conn, community)?;

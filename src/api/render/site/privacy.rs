@@ -48,7 +48,7 @@ const ORGANISERS: Text = [
 const OPERATOR_UNKNOWN: Text =
     ["还没有填写，请问小区的工作人员或居委会", "Not stated yet; ask your estate's staff or the residents' committee"];
 
-const PROCESSING: [Text; 7] = [
+const PROCESSING: [Text; 8] = [
     [
         "信息来自工作人员导入的业主名册、送达和收票的记录，以及您自己填写、上传的内容。",
         "The data come from the roll that the staff import, their records of deliveries and papers, and what you type or upload.",
@@ -72,6 +72,10 @@ const PROCESSING: [Text; 7] = [
     [
         "没填完的内容、回执和查询用的编号，会存在您自己的浏览器里。本网站没有广告，也不跟踪您。",
         "Unfinished forms, receipts and the numbers with which you return are kept in your own browser. This site has no advertising and does not track you.",
+    ],
+    [
+        "勾选“记住这部手机”，浏览器会把您的房号和姓名在 Cookie 里存 180 天，在“我家”退出就删除。发起联名的浏览器，把这份联名的编号存 210 天。",
+        "If you tick “Remember this phone”, your browser keeps your flat and name in a cookie for 180 days, or until you sign out in “My home”. A browser that opens a petition keeps its id for 210 days.",
     ],
     [
         "不想用手机，可以向工作人员要纸质选票，一样有效。",

@@ -46,9 +46,11 @@ struct NewOffice {
     name: String,
     /// The id of a street office's district.
     district: Option<String>,
+    /// Where it receives owners, in up to 200 characters. The initiators of petitions see it.
+    address: Option<String>,
 }
 
-/// An office's name and district.
+/// An office's name, district and address.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct OfficeUpdate {
@@ -56,6 +58,8 @@ struct OfficeUpdate {
     name: String,
     /// The id of a street office's district. Without it, the office belongs to none.
     district: Option<String>,
+    /// Up to 200 characters. Without it, the address stays; an empty one removes it.
+    address: Option<String>,
 }
 
 /// An account of an office's staff.
@@ -125,8 +129,8 @@ fn list_offices(call: Call, page: QueryParams<PageQuery>) -> PendingAnswer {
 fn create_office(call: Call, body: Body<NewOffice>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         access::require_operator(caller)?;
-        let NewOffice { kind, name, district } = body.read()?;
-        let office = offices::create(ctx, caller, fields::parse_enum("kind", &kind)?, OfficeInput { name, district })?;
+        let NewOffice { kind, name, district, address } = body.read()?;
+        let office = offices::create(ctx, caller, fields::parse_enum("kind", &kind)?, OfficeInput { name, district, address })?;
         Ok(reply::with_header(office_reply(201, &office)?, "Location", format!("/api/v1/offices/{}", office.id)))
     })
 }
@@ -142,7 +146,7 @@ fn show_office(call: Call, path: PathParams<OfficePath>) -> PendingAnswer {
     })
 }
 
-/// Change an office's name or district.
+/// Change an office's name, district or address.
 ///
 /// Only operators may do this.
 #[utoipa::path(put, path = "/api/v1/offices/{office}",
@@ -154,8 +158,8 @@ fn update_office(call: Call, path: PathParams<OfficePath>, body: Body<OfficeUpda
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         access::require_operator(caller)?;
         let access = access::authorize_office(ctx, caller, &path.office)?;
-        let (version, OfficeUpdate { name, district }) = (version?, body.read()?);
-        let office = offices::update(ctx, &access, version, OfficeInput { name, district })?;
+        let (version, OfficeUpdate { name, district, address }) = (version?, body.read()?);
+        let office = offices::update(ctx, &access, version, OfficeInput { name, district, address })?;
         office_reply(200, &office)
     })
 }

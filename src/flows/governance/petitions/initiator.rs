@@ -19,7 +19,7 @@ use crate::flows::governance::lists::{steps, trace};
 use crate::flows::governance::petitions::directory::PhoneDirectory;
 use crate::flows::governance::petitions::opening::OPEN_DAYS;
 use crate::flows::governance::petitions::proof::{self, Claimant};
-use crate::flows::governance::petitions::{self, Petition, disclosure, signatures};
+use crate::flows::governance::petitions::{self, Petition, disclosure, remembered, signatures};
 use crate::flows::owners::messages::{self, NewMessage, Topic};
 use crate::flows::owners::pass;
 use crate::flows::owners::rolls::lookup::Wanted;
@@ -27,15 +27,16 @@ use crate::flows::voting::doors::visits::check_signature;
 use crate::flows::{Context, Error, Refusal, Result};
 use crate::store::Millis;
 use crate::store::accounts::account;
+use crate::store::accounts::office::{self, Office};
 use crate::store::governance::named_list::StoredListState;
 use crate::store::governance::petition::{self, PetitionRow};
 
 /// The lifetime of a returning initiator's pass: enough for a day of collecting signatures, but short because the computer may be
 /// borrowed.
-const PASS_TTL_MS: Millis = 12 * HOUR_MS;
+pub(super) const PASS_TTL_MS: Millis = 12 * HOUR_MS;
 /// The lifetime in days of the pass issued when a petition is opened: the petition's whole period, plus a month to print its
 /// table.
-const OPENING_PASS_DAYS: u16 = OPEN_DAYS + 30;
+pub(super) const OPENING_PASS_DAYS: u16 = OPEN_DAYS + 30;
 
 /// An initiator's identity: the keyed digest of their phone number.
 #[derive(Serialize, Deserialize)]
@@ -72,6 +73,29 @@ fn pass_scope(community: &str) -> String {
     format!("initiator|{community}")
 }
 
+/// The petitions that a pass opens.
+enum Reach {
+    /// All that a phone has opened.
+    Phone(Initiator),
+    /// Those that one browser has opened.
+    Browser(Vec<String>),
+}
+
+impl Reach {
+    fn read(ctx: &Context<'_>, community: &str, pass: &str) -> Result<Self> {
+        let by_phone = pass::read_pass(ctx, &pass_scope(community), pass).map(Self::Phone);
+        by_phone.or_else(|_| remembered::read_pass(ctx, community, pass).map(Self::Browser))
+    }
+
+    fn covers(&self, row: &PetitionRow) -> bool {
+        match self {
+            Self::Phone(initiator) => initiator.has_opened(row),
+            // An erased petition has no initiator.
+            Self::Browser(ids) => row.initiator.is_some() && ids.contains(&row.id),
+        }
+    }
+}
+
 /// Sends an SMS code if this phone has opened a petition, and returns the challenge. The result looks the same if it has not.
 pub(crate) fn send_code(ctx: &mut Context<'_>, community: &str, phone: &str) -> Result<Zeroizing<String>> {
     communities::load_public(ctx, community)?;
@@ -96,17 +120,21 @@ pub(crate) fn verify_phone(
 
 /// The petitions opened by the holder of this pass, newest first.
 pub(crate) fn list_own_petitions(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Vec<Petition>> {
-    let initiator: Initiator = pass::read_pass(ctx, &pass_scope(community), pass)?;
-    let rows = petition::list_by_community(ctx.conn, community)?.into_iter().filter(|row| initiator.has_opened(row)).collect();
+    let reach = Reach::read(ctx, community, pass)?;
+    let rows = petition::list_by_community(ctx.conn, community)?.into_iter().filter(|row| reach.covers(row)).collect();
     petitions::load_newest(ctx, rows)
 }
 
 /// Loads a petition if the pass belongs to its initiator. The functions below rely on this check.
 pub(crate) fn load_own_petition(ctx: &mut Context<'_>, community: &str, id: &str, pass: &str) -> Result<Petition> {
-    let initiator: Initiator = pass::read_pass(ctx, &pass_scope(community), pass)?;
-    Some(petitions::load_petition(ctx, community, id)?)
-        .filter(|petition| initiator.has_opened(&petition.row))
-        .ok_or(Error::NotFound)
+    let reach = Reach::read(ctx, community, pass)?;
+    Some(petitions::load_petition(ctx, community, id)?).filter(|petition| reach.covers(&petition.row)).ok_or(Error::NotFound)
+}
+
+/// The street office to which the initiator takes the table, if the estate belongs to one.
+pub(crate) fn find_street_office(ctx: &mut Context<'_>, petition: &Petition) -> Result<Option<Office>> {
+    let Some(id) = communities::load_public(ctx, &petition.row.community_id)?.office_id else { return Ok(None) };
+    Ok(office::by_id(ctx.conn, &id)?)
 }
 
 /// The name of each supervisor who has read the signers' names, with the time of their latest access.

@@ -15,6 +15,7 @@ pub(crate) mod evidence;
 pub(crate) mod initiator;
 pub(crate) mod opening;
 pub(crate) mod proof;
+pub(crate) mod remembered;
 pub(crate) mod signatures;
 pub(crate) mod signing;
 pub(crate) mod supervision;
@@ -107,6 +108,14 @@ impl Petition {
         let Some(at) = self.row.handed_in_at else { return Ok(None) };
         let community = community::by_id(ctx.conn, &self.row.community_id)?.ok_or(Error::NotFound)?;
         Ok(self.rules.due(communities::local_date(&community, at)?))
+    }
+
+    /// The id of the public poll that answers the petition. None does before it is handed in.
+    pub(crate) fn find_answering_poll(&self, ctx: &mut Context<'_>) -> Result<Option<String>> {
+        if self.row.handed_in_at.is_none() {
+            return Ok(None);
+        }
+        Ok(petition::find_answering_poll(ctx.conn, &self.row.community_id, &self.row.id)?)
     }
 
     fn check_is_open(&self, now: Millis) -> Result<(), Refusal> {

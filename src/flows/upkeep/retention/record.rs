@@ -2,22 +2,18 @@
 //! owner must enter a code sent to their phone number on the roll. Until they do, no response reveals whether they are on the
 //! roll.
 
-use subtle::ConstantTimeEq as _;
 use zeroize::Zeroizing;
 
 use crate::flows::accounts::access::{self, Caller};
 use crate::flows::accounts::audit::{self, Action};
 use crate::flows::owners::claimed_identity::ClaimedIdentity;
 use crate::flows::owners::codes::{self, CodeScope, Purpose, SentCode};
-use crate::flows::owners::rolls;
+use crate::flows::owners::{pass, rolls};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{Context, Error, Refusal, Result, Right};
 use crate::store::Millis;
 use crate::store::owners::roll_unit;
 use crate::store::upkeep::erasure;
-
-/// How long an owner's download token is valid: an hour, enough for a large file on a slow connection.
-const DOWNLOAD_TOKEN_TTL_MS: Millis = 60 * 60 * 1000;
 
 /// Who may download a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -47,26 +43,36 @@ pub(crate) fn authorize_staff(ctx: &mut Context<'_>, caller: &Caller, poll: &str
     audit::record_in_community(ctx, &access, Action::RecordDownloaded, poll, &[("file", file.into())])
 }
 
-/// Like [`authorize_staff`], but for an owner who has a download token from [`issue_download_token`].
-pub(crate) fn authorize_owner(ctx: &mut Context<'_>, download_token: &str, poll: &str, file: &str) -> Result<()> {
+/// Like [`authorize_staff`], but for an owner who has a code's pass, or a download token from [`issue_download_token`].
+pub(crate) fn authorize_owner(ctx: &mut Context<'_>, secret: &str, poll: &str, file: &str) -> Result<()> {
     let (_, community) = polls::load_public(ctx, poll)?;
-    let mut parts = download_token.split('.');
-    let (unit, until) = (parts.next().unwrap_or_default(), parts.next().and_then(|until| until.parse().ok()).unwrap_or(0));
-    if until <= ctx.now || !bool::from(sign_download_token(ctx, poll, unit, until).as_bytes().ct_eq(download_token.as_bytes())) {
-        return Err(Refusal::RecordNotPublic.into());
-    }
+    let unit: String = match pass::read_pass(ctx, &token_scope(poll), secret) {
+        Ok(unit) => unit,
+        Err(_) => find_owners_unit(ctx, &community.id, secret)?,
+    };
     audit::record(
         ctx,
         &community.id,
         None,
         Action::RecordDownloadedByOwner,
-        unit,
+        &unit,
         &[("poll", poll.into()), ("file", file.into())],
     )
 }
 
-fn sign_download_token(ctx: &Context<'_>, poll: &str, unit: &str, until: Millis) -> Zeroizing<String> {
-    Zeroizing::new(format!("{unit}.{until}.{}", ctx.vault.keyed_digest("record_pass", &[poll, unit, &until.to_string()])))
+/// The id of the unit for which an owner has signed in.
+fn find_owners_unit(ctx: &mut Context<'_>, community: &str, secret: &str) -> Result<String> {
+    let owner = match pass::authenticate(ctx, community, secret) {
+        Err(Error::Refused(Refusal::OwnerPassEnded)) => return Err(Refusal::RecordNotPublic.into()),
+        owner => owner?,
+    };
+    pass::check_on_roll(ctx, community, &owner)?;
+    let unit = roll_unit::by_sort_key(ctx.conn, community, &owner.unit.sort_key())?;
+    Ok(unit.ok_or(Refusal::FormerOwner)?.id)
+}
+
+fn token_scope(poll: &str) -> String {
+    format!("record|{poll}")
 }
 
 /// Returns the poll's community id if its record is restricted to staff and owners; refuses otherwise.
@@ -102,6 +108,6 @@ pub(crate) fn issue_download_token(
     }
     let sort_key = rolls::normalize_address(ctx, &community, &identity.unit)?.sort_key();
     let Some(unit) = roll_unit::by_sort_key(ctx.conn, &community, &sort_key)? else { return Ok(Err(Refusal::CodeWorthless)) };
-    let until = ctx.now.saturating_add(DOWNLOAD_TOKEN_TTL_MS);
-    Ok(Ok((sign_download_token(ctx, poll, &unit.id, until), until)))
+    let until = ctx.now.saturating_add(pass::PASS_TTL_MS);
+    Ok(Ok((pass::write_pass(ctx, &token_scope(poll), &unit.id, until)?, until)))
 }

@@ -2,7 +2,7 @@
  * The service's interface, from a page of its own. What it refuses (RFC 9457) is thrown as `Refused`, with the service's words for it in
  * the page's language; no answer at all is `offline`, and an answer that the page cannot use is `busy`.
  *
- * Paths begin behind `/api/v1/public/`. Nothing is kept by the browser, no cookie goes along.
+ * Paths begin behind `/api/v1/public/`. No cookie goes along or is kept, unless `withCookies` asks for it.
  */
 import { tag, wording } from './lang.ts';
 import type { ResponseBody } from '../api/responses.ts';
@@ -72,11 +72,13 @@ export interface Ask {
   readonly headers?: Readonly<Record<string, string>>;
   /** Whether a copy that the browser kept for a minute will not do. */
   readonly fresh?: boolean;
+  /** For the few routes that set or read an owner's cookie. */
+  readonly withCookies?: boolean;
   /** Milliseconds until an answer is no longer waited for. */
   readonly patience?: number;
 }
 
-async function asked(path: string, { body, file, method, token, headers, fresh = false, patience = 30_000 }: Ask): Promise<Response> {
+async function asked(path: string, { body, file, method, token, headers, fresh = false, withCookies, patience = 30_000 }: Ask): Promise<Response> {
   const own: Record<string, string> = { 'Accept-Language': tag(), ...headers };
   if (body !== undefined) own['Content-Type'] = 'application/json';
   if (file !== undefined) own['Content-Type'] = 'application/octet-stream';
@@ -89,7 +91,7 @@ async function asked(path: string, { body, file, method, token, headers, fresh =
       headers: own,
       body: file ?? (body === undefined ? null : JSON.stringify(body)),
       cache: fresh ? 'no-cache' : 'default',
-      credentials: 'omit',
+      credentials: withCookies ? 'same-origin' : 'omit',
       redirect: 'error',
       referrerPolicy: 'no-referrer',
       signal: limit.signal,

@@ -6,7 +6,8 @@ import { goTo, inspect, open, sitDown, type Clerk } from './desk.ts';
 import { PHONE, tap } from './doors.ts';
 import { itOn, itOnBothEngines } from './engines.ts';
 import { Estate, OWNERS, type Owner } from './estate.ts';
-import { drawSignature, proveOwner } from './lists.ts';
+import { fillFlat, findFlatField, proveOwner } from './identity.ts';
+import { drawSignature } from './lists.ts';
 import { makeOld } from './oldest.ts';
 import type { Person, Program } from './program.ts';
 import { inSight } from './sight.ts';
@@ -74,9 +75,7 @@ async function readProgress(page: Page): Promise<string[]> {
 }
 
 async function fillIn(page: Page, { unit, name }: Owner): Promise<void> {
-  await page.getByLabel('楼栋').fill(unit.building);
-  await page.getByLabel('单元').fill(unit.stair);
-  await page.getByLabel('房号').fill(unit.room);
+  await fillFlat(page, unit);
   await page.getByLabel('业主姓名').fill(name);
 }
 
@@ -104,10 +103,22 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await phone.getByLabel(/^说几句/).fill(DEMAND);
   await look(phone, 'new');
   await tap(phone, '下一步');
+  await findFlatField(phone).fill('101');
+  await phone.getByText('请连楼栋、单元一起写').waitFor();
+  await findFlatField(phone).fill('5-1-1');
+  await phone.getByRole('option', { name: '5栋1单元101' }).waitFor();
   await look(phone, 'who');
+  await findFlatField(phone).press('ArrowDown');
+  await findFlatField(phone).press('Enter');
+  expect(await findFlatField(phone).inputValue()).toBe('5栋1单元101');
+  await tap(phone, '按楼栋选');
+  await phone.getByRole('combobox', { name: '楼栋' }).selectOption({ label: '3栋' });
+  await phone.getByRole('combobox', { name: '哪一户' }).selectOption({ label: '1单元203' });
+  expect(await findFlatField(phone).inputValue()).toBe('3栋1单元203');
+  await tap(phone, '按楼栋选');
   expect(await isInSight(phone, phone.getByLabel('业主姓名'))).toBe(true);
   await phone.getByText('页面上不写您的房号和姓名').waitFor();
-  await proveOwner(phone, program, initiator, '签名并发起');
+  await proveOwner(phone, program, initiator, { button: '签名并发起' });
   await phone.getByRole('img', { name: '联名的二维码' }).waitFor();
   await look(phone, 'opened');
   expect(await isInSight(phone, phone.getByRole('heading', { name: '发起成功' }))).toBe(true);
@@ -121,12 +132,13 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   const neighbour = await takePhone(program, link);
   expect(await readProgress(neighbour)).toEqual(['人数 1 人 3.3% 还差 5 人']);
   expect(await neighbour.locator('.threshold').allInnerTexts()).toEqual(['要达到 6 人']);
-  await neighbour.getByText(/业委会看不到谁发起、谁签名.*只有发起人和街道、社区的监督人员能看到.*运营方/).waitFor();
+  await neighbour.getByText(/业委会看不到谁发起、谁签名.*只有发起人和街道、社区的监督人员能看到.*管这个网站的人/).waitFor();
   expect(await neighbour.locator('main').innerText()).not.toContain(initiator.name);
   await look(neighbour, 'link');
   await follow(neighbour, '我要签名');
+  await neighbour.getByLabel('业主姓名').waitFor();
   expect(await isInSight(neighbour, neighbour.getByLabel('业主姓名'))).toBe(true);
-  await proveOwner(neighbour, program, estate.findOwner('5', '201'), '确定签名');
+  await proveOwner(neighbour, program, estate.findOwner('5', '201'), { button: '确定签名' });
   await tap(neighbour, '撤回签名');
   await neighbour.getByText('已撤回').waitFor();
   await tap(neighbour, '确定签名');
@@ -148,7 +160,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await tap(phone, '登记');
   await phone.getByRole('alert').getByText('没有登记上：5栋1单元301 张三丰').waitFor();
   await enter(phone, onPaper);
-  expect(await phone.getByLabel('楼栋').inputValue()).toBe('');
+  expect(await findFlatField(phone).inputValue()).toBe('');
   await phone.getByLabel('现在在这部手机上签').check();
   await drawSignature(phone);
   await look(phone, 'door');
@@ -234,10 +246,12 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await look(later, 'handed-in');
   expect(await isInSight(later, later.getByRole('button', { name: '查看、打印签名册' }))).toBe(true);
   await later.getByText('系统不会替您送').waitFor();
+  expect((await later.locator('main').innerText()).match(/已递交|还差一步/g)).toEqual(['已递交']);
   await later.getByRole('button', { name: '复制链接' }).waitFor();
   await tap(later, '查看、打印签名册');
   await later.getByRole('cell', { name: initiator.name }).waitFor();
   await shoot(later, 'petition-table-phone');
+  expect(await later.locator('.sheet-paper').evaluate((paper) => paper.scrollWidth - paper.clientWidth)).toBe(0);
   await tap(later, '关闭');
   await later.getByText('存成文件').click();
   const [download] = await Promise.all([later.waitForEvent('download'), tap(later, '保存签名册')]);
@@ -289,13 +303,13 @@ itOn('SQLite', 'a first assembly is asked for without a roll, and checked once t
   await phone.getByLabel('您的手机号').fill(initiator.phone);
   await phone.getByLabel(/^房产证上的面积/).fill('60');
   await look(phone, 'who-stated');
-  await proveOwner(phone, program, initiator, '签名并发起');
+  await proveOwner(phone, program, initiator, { button: '签名并发起' });
   expect(await readProgress(phone)).toEqual(['人数 1 人 3.3% 还差 1 人', '面积 60.00 ㎡ 2.5% 还差 60.00 ㎡']);
   await phone.getByText(/^未核对：/).waitFor();
   await phone.getByText('还没有人在本系统里监督这个小区').waitFor();
 
   // The browser knows the initiator without a code after the tab is gone, until they leave.
-  await phone.evaluate(() => sessionStorage.clear());
+  await phone.evaluate(() => [sessionStorage, localStorage].forEach((storage) => storage.clear()));
   await phone.reload();
   await tap(phone, '退出发起人页面');
   await phone.getByRole('link', { name: '我是发起人' }).waitFor();
@@ -307,10 +321,11 @@ itOn('SQLite', 'a first assembly is asked for without a roll, and checked once t
   const other = await takePhone(program, `${phone.url().replace(program.url, '')}/sign`);
   await other.getByLabel('您的手机号').fill(spouse.phone);
   await other.getByLabel(/^房产证上的面积/).fill('60');
-  await proveOwner(other, program, spouse, '确定签名');
+  await proveOwner(other, program, spouse, { button: '确定签名' });
   await tap(other, '撤回签名');
   await other.getByText('已撤回这个手机号的签名').waitFor();
   await other.getByText('找发起人去掉').waitFor();
+  expect(await other.getByRole('link', { name: '完成' }).count()).toBe(0);
 
   await estate.importRoll(OWNERS);
   const office = await openTab(program, await estate.operator.brings(estate.community, 'supervisor'));
@@ -325,7 +340,7 @@ itOn('SQLite', 'the signal goes before the first door, and a mistyped name costs
   await phone.getByLabel('提议召开业主大会临时会议').check();
   await phone.getByLabel(/^说几句/).fill(DEMAND);
   await tap(phone, '下一步');
-  await proveOwner(phone, program, estate.findOwner('5', '101'), '签名并发起');
+  await proveOwner(phone, program, estate.findOwner('5', '101'), { button: '签名并发起' });
   await phone.getByText('楼道里没有信号也能登记').waitFor();
 
   await phone.context().setOffline(true);
@@ -340,7 +355,7 @@ itOn('SQLite', 'the signal goes before the first door, and a mistyped name costs
   await follow(phone, '完成');
   await phone.getByText('下面是上次看到的情况').waitFor();
   await look(phone, 'offline');
-  await follow(phone, '返回');
+  await phone.locator('.phone-head .back').click();
   await follow(phone, '1 个签名存在手机里');
   await phone.getByText('下面是上次看到的情况').waitFor();
 

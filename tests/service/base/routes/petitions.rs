@@ -61,6 +61,8 @@ pub(super) const TABLE: &[Known] = &[
     route("DELETE", public!("/petitions/{petition}/signature"), Anybody, none, 401),
     route("POST", public!("/initiator/code"), Anybody, |_| json!({ "phone": PHONE }), 202),
     route("POST", public!("/initiator/pass"), Anybody, |_| json!({ "phone": PHONE, "challenge": "x", "code": "1" }), 422),
+    route("GET", public!("/initiator/resume"), Anybody, none, 200),
+    route("DELETE", public!("/initiator/resume"), Anybody, none, 204),
     route("GET", public!("/initiator/petitions"), Anybody, none, 200),
     route("GET", public!("/initiator/petitions/{petition}"), Anybody, none, 200),
     route("GET", public!("/initiator/petitions/{petition}/table"), Anybody, none, 200),

@@ -6,6 +6,7 @@ use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
 use crate::api::http::reply;
+use crate::api::http::visitor_cookie::VisitorCookie;
 use crate::api::render::print::petitions::render_table;
 use crate::api::routes::governance::petitions::PetitionPath;
 use crate::api::routes::governance::petitions::views::{
@@ -14,7 +15,7 @@ use crate::api::routes::governance::petitions::views::{
 use crate::api::views::rolls::Unit;
 use crate::api::{Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes};
 use crate::flows::governance::petitions::proof::Claimant;
-use crate::flows::governance::petitions::{Petition, evidence, initiator};
+use crate::flows::governance::petitions::{Petition, evidence, initiator, remembered};
 use crate::flows::owners::claimed_identity::ClaimedIdentity;
 use crate::flows::{Context, Result};
 
@@ -48,6 +49,14 @@ struct InitiatorProof {
     /// The six-digit code from the SMS.
     #[schema(value_type = String, max_length = 20)]
     code: Zeroizing<String>,
+}
+
+/// What a browser's cookie gives.
+#[derive(Serialize, ToSchema)]
+struct RememberedInitiator {
+    /// Missing if the browser has opened no petition.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    pass: Option<PetitionPass>,
 }
 
 /// An initiator's petitions.
@@ -86,6 +95,8 @@ pub(super) fn routes(router: &mut Router) {
         router,
         request_initiator_code,
         create_initiator_pass,
+        resume_initiator,
+        forget_initiator,
         list_own_petitions,
         show_own_petition,
         print_own_petition,
@@ -130,6 +141,31 @@ async fn create_initiator_pass(call: Call, path: PathParams<CommunityPath>, body
         }
     })
     .await
+}
+
+/// Exchange the cookies `yepiao_initiator_…` for an initiator's pass.
+///
+/// The pass is valid for twelve hours, and only for the petitions that this browser has opened.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/initiator/resume",
+    tag = "petitions", security(()), params(CommunityPath),
+    responses((status = 200, description = "The pass, if there is one", body = RememberedInitiator)))]
+fn resume_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    let cookie = VisitorCookie::of_initiator(&call);
+    call.query_anonymous(move |ctx| {
+        let pass = remembered::resume(ctx, &path.community, &cookie.value)?.map(PetitionPass::from);
+        reply::json(200, &RememberedInitiator { pass })
+    })
+}
+
+/// Make this browser forget the petitions that it has opened.
+#[utoipa::path(delete, path = "/api/v1/public/communities/{community}/initiator/resume",
+    tag = "petitions", security(()), params(CommunityPath), responses((status = 204, description = "The cookies are removed")))]
+fn forget_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    let cookie = VisitorCookie::of_initiator(&call);
+    call.query_anonymous(move |ctx| {
+        let expired = remembered::forget(ctx, &path.community, &cookie.value)?;
+        Ok(expired.iter().fold(reply::no_content(), |response, expired| cookie.set(response, &path.community, expired, ctx.now)))
+    })
 }
 
 /// List the petitions that you have opened.

@@ -5,6 +5,7 @@ use utoipa::ToSchema;
 use zeroize::Zeroizing;
 
 use crate::api::http::reply;
+use crate::api::http::visitor_cookie::VisitorCookie;
 use crate::api::render::print::petitions::render_form;
 use crate::api::routes::governance::petitions::PetitionPath;
 use crate::api::routes::governance::petitions::views::{
@@ -24,7 +25,7 @@ use crate::flows::governance::lists::receipts;
 use crate::flows::governance::petitions::opening::{self, NewPetition};
 use crate::flows::governance::petitions::proof::Claimant;
 use crate::flows::governance::petitions::signing::{self, Signer};
-use crate::flows::governance::petitions::{self, Petition, signatures};
+use crate::flows::governance::petitions::{self, Petition, remembered, signatures};
 use crate::flows::owners::claimed_identity::ClaimedIdentity;
 use crate::flows::owners::rolls;
 use crate::flows::{Context, Result};
@@ -225,13 +226,13 @@ async fn request_opening_code(call: Call, path: PathParams<CommunityPath>, body:
 /// Open a petition, as an owner.
 ///
 /// No approval is needed, and the initiator becomes the first signer. The petition keeps the current roll, phone numbers and
-/// threshold, even if they change later.
+/// threshold, even if they change later. The reply sets a cookie, which leads back to this petition.
 #[utoipa::path(post, path = "/api/v1/public/communities/{community}/petitions",
     tag = "petitions", security(()), params(CommunityPath), request_body = PetitionRequest,
     responses((status = 201, description = "The petition's id and the initiator's pass", body = OpenedPetition)))]
 async fn open_petition(call: Call, path: PathParams<CommunityPath>, body: Body<PetitionRequest>) -> Answer {
     call.check_attempt_limit()?;
-    let submitter = call.count_submission(Submission::Petition);
+    let (submitter, cookie) = (call.count_submission(Submission::Petition), VisitorCookie::of_initiator(&call));
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let PetitionRequest { kind, text, entitled: entitled_totals, owner, challenge, code } = body.read()?;
         let entitled_totals = entitled_totals.map(|DeclaredOwnerTotals { people, area }| Weight { people, area });
@@ -239,7 +240,9 @@ async fn open_petition(call: Call, path: PathParams<CommunityPath>, body: Body<P
         match opening::open_petition(ctx, &path.community, (&owner.into(), submitter), (&challenge, &code), &new_petition)? {
             Ok((petition, initiator)) => {
                 let pass = initiator.write_long_lived_pass(ctx, &path.community)?.into();
-                Ok(Ok(reply::json(201, &OpenedPetition { id: petition.row.id, pass })?))
+                let new_cookie = remembered::remember(ctx, &path.community, &petition.row.id)?;
+                let response = reply::json(201, &OpenedPetition { id: petition.row.id, pass })?;
+                Ok(Ok(cookie.set(response, &path.community, &new_cookie, ctx.now)))
             }
             Err(refusal) => Ok(Err(refusal)),
         }

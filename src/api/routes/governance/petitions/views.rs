@@ -8,6 +8,7 @@ use crate::api::to_rfc3339;
 use crate::api::views::PeopleAndArea;
 use crate::api::views::agenda::convert_all;
 use crate::api::views::law::{Citation, DueDay};
+use crate::api::views::offices::OfficeView;
 use crate::api::views::receipts::ListSignedEnd;
 use crate::api::views::rolls::Address;
 use crate::api::views::take_downs::TakeDownMark;
@@ -138,6 +139,9 @@ pub(super) struct PetitionView {
     signed_end: Option<ListSignedEnd>,
     /// Whether owners get an SMS when the initiator enters a signature for them.
     tells_owner: bool,
+    /// The id of the newest public poll that answers it, unless that was cancelled.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    answering_poll: Option<String>,
 }
 
 impl PetitionView {
@@ -178,6 +182,7 @@ impl PetitionView {
             digest: list.figures.digest.map(|digest| digest.to_string()),
             signed_end: list.figures.end.map(ListSignedEnd::from),
             tells_owner: initiator::can_notify_owners(ctx, petition)?,
+            answering_poll: petition.find_answering_poll(ctx)?,
         })
     }
 
@@ -253,6 +258,9 @@ pub(super) struct PetitionDetails {
     readers: Vec<PetitionReader>,
     /// Whether the estate has a supervisor, who can see the petition in the staff pages.
     has_supervisor: bool,
+    /// Where to take the table. Missing if the estate belongs to no street office.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    street_office: Option<OfficeView>,
     /// The table that was handed in, as CSV. The petition's `digest` is the SHA-256 of its UTF-8 bytes. The initiator does not
     /// get it if a signature's area is withheld.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
@@ -298,6 +306,7 @@ impl PetitionDetails {
             check: check.map(to_view),
             readers: readers.map(|(name, at)| PetitionReader { name, at: to_rfc3339(at) }).collect(),
             has_supervisor: supervision::has_supervisor(ctx, petition)?,
+            street_office: initiator::find_street_office(ctx, petition)?.as_ref().map(OfficeView::from),
             csv: if is_handed_in && !is_reduced { Some(table::load_table(ctx, &petition.list)?.csv) } else { None },
             has_evidence: petition.list.figures.end.is_some()
                 && (is_supervisor || evidence::is_open_to_initiator(ctx, petition)?),

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** One office, for the operator: its staff, its name and district, and its estates. */
 import { reactive } from 'vue';
+import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -16,22 +17,25 @@ import OfficeSelect from './OfficeSelect.vue';
 import OfficeStaff from './OfficeStaff.vue';
 import { T } from './words.ts';
 
+const ADDRESS = said('办公地址', 'Address');
+const ADDRESS_HINT = said('联名的发起人按这个地址送签名册。', 'The initiator of a petition takes its table there.');
+
 const { office } = defineProps<{ office: string }>();
 const path = { office };
-const fields = reactive({ name: '', district: '' });
+const fields = reactive({ name: '', district: '', address: '' });
 const officeQuery = ask(async () => {
   const [{ value: currentOffice, version }, allOffices] = await Promise.all([
     readVersion(api.GET('/api/v1/offices/{office}', { params: { path } })),
     readOffices(),
   ]);
-  Object.assign(fields, { name: currentOffice.name, district: currentOffice.district ?? '' });
+  Object.assign(fields, { name: currentOffice.name, district: currentOffice.district ?? '', address: currentOffice.address ?? '' });
   return { currentOffice, version, allOffices };
 });
 
 const { sending, problem, wrong, send } = useForm();
 const save = (version: string): Promise<void> =>
   send(async () => {
-    const body = { name: fields.name.trim(), ...(fields.district && { district: fields.district }) };
+    const body = { name: fields.name.trim(), address: fields.address, ...(fields.district && { district: fields.district }) };
     await read(api.PUT('/api/v1/offices/{office}', { params: { path, header: { 'If-Match': version } }, body }));
     await officeQuery.again();
     tell(T.officeSaved);
@@ -46,6 +50,7 @@ const save = (version: string): Promise<void> =>
       <form class="card" novalidate @submit.prevent="save(version)">
         <FormProblem :problem="problem" />
         <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
+        <TextField v-if="currentOffice.kind === 'street'" v-model="fields.address" :label="say(ADDRESS)" :hint="say(ADDRESS_HINT)" optional :wrong="wrong['address']" />
         <OfficeSelect
           v-if="currentOffice.kind === 'street'"
           v-model="fields.district"

@@ -5,6 +5,8 @@ import { said, type Said } from '../../audit/said.ts';
 import { keepDraft } from '../../base/draft.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
+import FlatField from '../../base/identity/FlatField.vue';
+import { findFlatComplaint, toAddress } from '../../base/identity/identity.ts';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
@@ -12,9 +14,8 @@ import PrivacyNote from '../../base/parts/PrivacyNote.vue';
 import TextField from '../../base/parts/TextField.vue';
 import type { Petition } from '../../base/petition.ts';
 import SignaturePad from '../../doors/SignaturePad.vue';
-import { unitComplaints } from '../../public/parts/unit.ts';
-import UnitFields from '../../public/parts/UnitFields.vue';
 import { linkTo } from '../../public/place.ts';
+import { estateId } from '../estate.ts';
 import { lastDelivery, sendOrQueue } from './outbox.ts';
 import { initiatorPass } from './passes.ts';
 import ReadersNote from './ReadersNote.vue';
@@ -26,7 +27,7 @@ const emit = defineEmits<{ outdated: [] }>();
 watch(initiatorPass, () => emit('outdated'));
 
 const channel = ref<'paper' | 'door' | ''>('');
-const fields = reactive({ building: '', stair: '', room: '', name: '', area: '', signature: '' });
+const fields = reactive({ unit: toAddress(), name: '', area: '', signature: '' });
 const clearDraft = keepDraft(`petition.${petition.id}.entry`, fields);
 const { sending, problem, wrong, send } = useForm();
 const isMissing = reactive({ area: false, signature: false });
@@ -40,7 +41,7 @@ const form = useTemplateRef<HTMLElement>('form');
 const status = useTemplateRef<HTMLElement>('status');
 /** The flat and name last submitted. An error message repeats them, because the fields have scrolled out of view by then. */
 const lastSigner = shallowRef(said('', ''));
-const hasUnsavedInput = computed(() => [fields.room, fields.name, fields.area, fields.signature].some((value) => value.trim() !== ''));
+const hasUnsavedInput = computed(() => [fields.unit.room, fields.name, fields.area, fields.signature].some((value) => value.trim() !== ''));
 const asksToDiscard = ref(false);
 watch(fields, () => (asksToDiscard.value = false));
 
@@ -56,14 +57,14 @@ async function submitSignature(): Promise<void> {
     form.value?.querySelector('.field.wrong, .pad')?.scrollIntoView({ block: 'center' });
     return;
   }
-  const [unit, name] = [{ building: fields.building.trim(), stair: fields.stair.trim(), room: fields.room.trim() }, fields.name.trim()];
+  const [unit, name] = [{ ...fields.unit }, fields.name.trim()];
   const body = { unit, name, area, signature: channel.value === 'door' ? fields.signature : undefined };
   lastSigner.value = said(`${room(unit).zh} ${name}`, `${name}, ${room(unit).en}`);
   const result = await sendOrQueue(petition.id, body);
   isQueued.value = !result;
   statusMessage.value = result ? describeEntered(lastSigner.value, result.is_new) : describeQueued(lastSigner.value);
   // Keep building and stair when going from door to door. Clear them for a paper sheet, whose rows can be in any order.
-  Object.assign(fields, { room: '', name: '', area: '', signature: '' }, channel.value === 'paper' && { building: '', stair: '' });
+  Object.assign(fields, { unit: toAddress(channel.value === 'paper' ? {} : { ...unit, room: '' }), name: '', area: '', signature: '' });
   await nextTick();
   status.value?.focus();
 }
@@ -86,7 +87,7 @@ function confirmLeaving(event: Event): void {
         { value: 'door', name: say(T.onScreen) },
       ]"
     />
-    <UnitFields v-model:building="fields.building" v-model:stair="fields.stair" v-model:room="fields.room" :wrong="unitComplaints(wrong, 'unit/')" />
+    <FlatField v-model="fields.unit" :community="estateId" :wrong="findFlatComplaint(wrong)" />
     <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
     <TextField
       v-if="!petition.has_roll"

@@ -15,7 +15,7 @@ import { linkTo } from '../../public/place.ts';
 import { apiUrl, path } from '../estate.ts';
 import { petitionUrl } from './link.ts';
 import { listQueued } from './outbox.ts';
-import { withPass, initiatorPass } from './passes.ts';
+import { withPass, initiatorPass, signInitiatorOut } from './passes.ts';
 import { describeSupervisorAccess, T } from './words.ts';
 
 /** An action that the initiator must confirm first. */
@@ -67,8 +67,8 @@ async function runAction({ method, route }: Action): Promise<void> {
   emit('outdated');
 }
 
-function signOut(): void {
-  initiatorPass.value = '';
+async function signOut(): Promise<void> {
+  await signInitiatorOut();
   emit('outdated');
 }
 </script>
@@ -77,7 +77,7 @@ function signOut(): void {
   <section v-if="isOpen" class="card petition-actions">
     <h2>{{ say(T.shareHeading) }}</h2>
     <p class="small">{{ mayHandIn ? '' : say(T.tooFewSignatures) }} {{ say(T.shareHint) }}</p>
-    <CopyButton class="button" :class="{ main: !details.petition.reached }" :text="link">{{ say(T.copyLink) }}</CopyButton>
+    <CopyButton class="button" :class="{ main: !details.petition.reached && details.signatures.length !== 1 }" :text="link">{{ say(T.copyLink) }}</CopyButton>
     <QrCode :text="link" :label="say(T.qrCodeLabel)" />
     <a class="button" :href="apiUrl(`petitions/${id}/sheet`)" target="_blank" rel="noopener">{{ say(T.printSheet) }}</a>
     <a class="button" :href="`${linkTo('petitions', id)}/enter`">{{ say(T.enterSignatures) }}</a>
@@ -111,7 +111,7 @@ function signOut(): void {
     <a class="quiet" :href="`${linkTo('petitions', id)}/own`">{{ say(T.viewMySignature) }}</a>
     <button v-if="isOpen" type="button" class="quiet" @click="pendingAction = ABANDON">{{ say(T.abandonPetition) }}</button>
   </p>
-  <p><button type="button" class="quiet" @click="signOut">{{ say(T.signOut) }}</button></p>
+  <p><button type="button" class="quiet" @click="send(signOut)">{{ say(T.signOut) }}</button></p>
   <FormProblem :problem="problem" />
   <div v-if="pendingAction" class="foot two petition-foot">
     <p class="panel warn" role="alert"><b v-if="pendingAction.subject" lang="zh-CN">{{ pendingAction.subject }}</b> {{ say(pendingAction.question) }}</p>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Lets an owner sign a petition, view their signature or withdraw it. */
 import { Check } from 'lucide';
+import { computed } from 'vue';
 import { fetchJson, Refused } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
 import { area, moment, room, short } from '../../base/figures.ts';
@@ -9,7 +10,7 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { CHANNEL_LABELS, TITLES, type Petition } from '../../base/petition.ts';
+import { CHANNEL_LABELS, STATES, TITLES, type Petition } from '../../base/petition.ts';
 import { linkTo } from '../../public/place.ts';
 import { path } from '../estate.ts';
 import type { ReceiptLine } from '../receipts/receipt.ts';
@@ -32,6 +33,7 @@ const pass = useStoredPass(petition.id);
 const mySignature = ask(async () => (pass.value ? withPass(pass, (options) => fetchJson(path(`${route}/signature`), options)) : undefined));
 const { sending, problem, send } = useForm();
 
+const maySign = computed(() => petition.state === 'open' && !mySignature.value?.signed && !mySignature.value?.signed_for_other_flat);
 const isShown = ({ is_withdrawal }: ReceiptLine): boolean => is_withdrawal !== Boolean(mySignature.value?.signed || mySignature.value?.signed_for_other_flat);
 
 const changeSignature = (method: 'PUT' | 'DELETE'): Promise<void> =>
@@ -52,11 +54,17 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
   if (signsAtOnce) await changeSignature('PUT');
   if (!mySignature.value) await mySignature.again();
   scrollTo(0, 0);
+  document.querySelector<HTMLElement>('main h1')?.focus();
 }
 </script>
 
 <template>
-  <ReadersNote is-brief />
+  <template v-if="pass">
+    <p v-if="petition.state !== 'open'" class="petition-state"><span class="tag">{{ say(STATES[petition.state]) }}</span></p>
+    <h1 tabindex="-1" class="petition-title">{{ say(TITLES[petition.kind]) }}</h1>
+    <slot />
+    <ReadersNote is-brief />
+  </template>
   <PetitionerForm
     v-if="!pass"
     :has-roll="petition.has_roll"
@@ -65,6 +73,8 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
     :advice="say(T.noCodeToSign)"
     :submit="submitCode"
   >
+    <p class="petition-state"><b>{{ say(TITLES[petition.kind]) }}</b></p>
+    <ReadersNote is-brief />
     <p v-if="(problem ?? mySignature.problem)?.status === 401" class="panel warn" role="status">{{ say(T.passExpired) }}</p>
   </PetitionerForm>
   <AskedPart v-else v-slot="{ value }" :asked="mySignature">
@@ -90,16 +100,7 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
         <p class="small">{{ say(T.mayWithdraw) }}</p>
         <button type="button" class="button" :disabled="sending" @click="changeSignature('DELETE')">{{ say(T.withdrawSignature) }}</button>
       </template>
-      <button
-        v-else-if="petition.state === 'open'"
-        type="button"
-        class="button"
-        :class="{ main: signsAtOnce && !value.line }"
-        :disabled="sending"
-        @click="changeSignature('PUT')"
-      >
-        {{ say(T.signNow) }}
-      </button>
+      <button v-else-if="maySign && value.receipt" type="button" class="button" :disabled="sending" @click="changeSignature('PUT')">{{ say(T.signNow) }}</button>
     </section>
     <FormProblem :problem="problem" />
     <p><button type="button" class="quiet" @click="pass = ''">{{ say(T.otherOwner) }}</button></p>
@@ -114,9 +115,12 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
         :kind="T.petitions"
         :is-shown="isShown"
       >
-        <a class="button" :href="linkTo('petitions', petition.id)">{{ say(T.done) }}</a>
+        <a class="button" :href="linkTo('petitions', petition.id)">{{ say(value.signed ? T.done : T.backToPetition) }}</a>
       </ReceiptPart>
     </template>
-    <div v-else class="foot"><a class="button" :class="{ main: value?.line }" :href="linkTo('petitions', petition.id)">{{ say(T.done) }}</a></div>
+    <div v-else class="foot">
+      <button v-if="maySign" type="button" class="button main" :disabled="sending" @click="changeSignature('PUT')">{{ say(T.signNow) }}</button>
+      <a v-else class="button main" :href="linkTo('petitions', petition.id)">{{ say(value?.signed ? T.done : T.backToPetition) }}</a>
+    </div>
   </AskedPart>
 </template>

@@ -12,7 +12,7 @@ import TextField from '../../base/parts/TextField.vue';
 import { describeThreshold, TITLES, type Petition } from '../../base/petition.ts';
 import { linkTo } from '../../public/place.ts';
 import { path } from '../estate.ts';
-import { saveOpeningPass } from './passes.ts';
+import { initiatorPass } from './passes.ts';
 import PetitionerForm from './PetitionerForm.vue';
 import ReadersNote from './ReadersNote.vue';
 import { parseArea, parseCount } from './parse-numbers.ts';
@@ -45,8 +45,8 @@ function goToIdentityStep(): void {
 async function openPetition(proof: object, key: Form['key']): Promise<void> {
   const body = { ...proof, kind: fields.kind, text: fields.text, entitled: estateTotals.value };
   try {
-    const { id, pass } = await fetchJson(path('petitions'), { body, headers: key(body) });
-    saveOpeningPass(pass.secret);
+    const { id, pass } = await fetchJson(path('petitions'), { body, withCookies: true, headers: key(body) });
+    initiatorPass.value = pass.secret;
     clearDraft();
     location.replace(linkTo('petitions', id));
   } catch (reason) {
@@ -59,7 +59,7 @@ async function openPetition(proof: object, key: Form['key']): Promise<void> {
 </script>
 
 <template>
-  <h1 tabindex="-1">{{ say(T.startPetition) }}</h1>
+  <h1 v-if="!(fields.isWritten && kindRules)" tabindex="-1">{{ say(T.startPetition) }}</h1>
   <AskedPart v-slot="{ value: { kinds, has_roll } }" :asked="petitionsQuery">
     <PetitionerForm
       v-if="fields.isWritten && kindRules"

@@ -15,6 +15,7 @@ import SheetView from '../../desk/parts/SheetView.vue';
 import { path } from '../estate.ts';
 import { petitionUrl } from './link.ts';
 import { withPass, initiatorPass } from './passes.ts';
+import { PHONE_STYLE } from './table-on-phone.ts';
 import { T } from './words.ts';
 
 const { details } = defineProps<{ details: PetitionDetails }>();
@@ -26,7 +27,7 @@ const { sending, problem, send } = useForm();
 const fetchTable = (): Promise<string> => withPass(initiatorPass, (options) => text(path(`initiator/petitions/${id}/table`), options));
 
 async function showTable(): Promise<void> {
-  table.value = await fetchTable();
+  table.value = (await fetchTable()) + PHONE_STYLE;
 }
 
 async function saveTable(): Promise<void> {
@@ -49,11 +50,13 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
   </section>
   <template v-else-if="details.petition.state === 'handed_in'">
     <section class="card petition-actions">
-      <h2 class="is-warn">{{ say(T.deliverTable) }}</h2>
+      <h2>{{ say(T.deliverTable) }}</h2>
+      <p v-if="details.street_office" lang="zh-CN"><b>{{ details.street_office.name }}</b> {{ details.street_office.address }}</p>
       <p>{{ say(T.nextStep) }}</p>
+      <button type="button" class="button main" :disabled="sending" @click="send(showTable)">{{ say(T.showTable) }}</button>
+      <p v-if="!details.street_office?.address" class="small">{{ say(T.askForAddress) }}</p>
       <p v-if="details.has_supervisor" class="small">{{ say(T.notSent) }}</p>
       <p v-else class="small"><b>{{ say(T.noSupervisor) }}</b></p>
-      <button type="button" class="button main" :disabled="sending" @click="send(showTable)">{{ say(T.showTable) }}</button>
       <p v-if="details.check" class="panel small">{{ say(describeRollCheck(details.check, details.petition)) }}</p>
       <p class="small">{{ say(T.noFiles) }}</p>
       <CopyButton class="button" :text="link">{{ say(T.copyLink) }}</CopyButton>

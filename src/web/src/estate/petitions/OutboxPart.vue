@@ -27,6 +27,7 @@ watch(lastDelivery, () => {
 const send = (): void => void sendQueued(id);
 const timer = setInterval(send, RETRY_MS);
 addEventListener('online', send);
+watch(initiatorPass, send);
 onBeforeUnmount(() => {
   clearInterval(timer);
   removeEventListener('online', send);

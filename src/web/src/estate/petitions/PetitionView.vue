@@ -18,7 +18,7 @@ import NextStep from './NextStep.vue';
 import { isTemporary } from './outbox.ts';
 import OutboxPart from './OutboxPart.vue';
 import MySignature from './MySignature.vue';
-import { withPass, initiatorPass, useStoredPass, detailsCache } from './passes.ts';
+import { askAsInitiator, withPass, useStoredPass, detailsCache } from './passes.ts';
 import ReadersNote from './ReadersNote.vue';
 import { describeEnd, T } from './words.ts';
 
@@ -28,12 +28,13 @@ const link = linkTo('petitions', id);
 
 const isStale = ref(false);
 async function loadDetails(): Promise<PetitionDetails | undefined> {
-  if (!initiatorPass.value) return undefined;
   try {
-    detailsCache.set(id, await withPass(initiatorPass, (options) => fetchJson(path(`initiator/${route}`), options)));
+    const details = await askAsInitiator((options) => fetchJson(path(`initiator/${route}`), options));
+    if (!details) return undefined;
+    detailsCache.set(id, details);
     isStale.value = false;
   } catch (reason) {
-    if (reason instanceof Refused && [401, 404].includes(reason.status)) return undefined;
+    if (reason instanceof Refused && reason.status === 404) return undefined;
     if (!(reason instanceof Refused && isTemporary(reason) && detailsCache.has(id))) throw reason;
     isStale.value = true;
   }
@@ -63,24 +64,28 @@ if (part === 'enter' && cachedDetails) petitionQuery.value = { details: cachedDe
       <p class="card">{{ say(T.unknownPetition) }}</p>
       <RestoreNote :estate="estate" about="gone" />
     </template>
+    <MySignature
+      v-else-if="part === 'sign' || part === 'own'"
+      :petition="petition"
+      :estate-name="estate.name"
+      :signs-at-once="part === 'sign' && petition.state === 'open'"
+      @outdated="petitionQuery.again()"
+    >
+      <RestoreNote v-if="petition.state === 'open'" :estate="estate" about="petition" :since="petition.opened_at" />
+    </MySignature>
     <template v-else>
-      <p v-if="part === '' || petition.state !== 'open'" class="petition-state"
+      <!-- Once it is handed in, the initiator's card tells the state together with what is left to do. -->
+      <p v-if="petition.state === 'open' ? part === '' : !(details && petition.state === 'handed_in')" class="petition-state"
         ><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ say(STATES[petition.state]) }}</span> {{ say(describeEnd(petition)) }}</p
       >
       <h1 tabindex="-1" class="petition-title">{{ say(TITLES[petition.kind]) }}</h1>
       <RestoreNote v-if="petition.state === 'open'" :estate="estate" about="petition" :since="petition.opened_at" />
-      <MySignature
-        v-if="part === 'sign' || part === 'own'"
-        :petition="petition"
-        :estate-name="estate.name"
-        :signs-at-once="part === 'sign' && petition.state === 'open'"
-        @outdated="petitionQuery.again()"
-      />
-      <EnterForm v-else-if="part === 'enter' && details && petition.state === 'open'" :petition="petition" @outdated="petitionQuery.again()" />
+      <EnterForm v-if="part === 'enter' && details && petition.state === 'open'" :petition="petition" @outdated="petitionQuery.again()" />
       <template v-else>
         <p v-if="details && isStale" class="panel small" role="status"
           >{{ say(T.staleDataNote) }} <button type="button" class="quiet" @click="petitionQuery.again()">{{ say(W.again) }}</button></p
         >
+        <a v-if="petition.answering_poll" class="button" :href="`/p/${encodeURIComponent(petition.answering_poll)}`">{{ say(T.answeringPoll) }}</a>
         <NextStep v-if="details" :details="details" />
         <p v-if="petition.text" class="card text" lang="zh-CN">{{ petition.text }}</p>
         <TakenDownNote :mark="petition.taken_down" />

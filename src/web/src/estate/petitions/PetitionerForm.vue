@@ -4,11 +4,13 @@ import { computed, reactive, ref } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import { keepDraft } from '../../base/draft.ts';
 import type { Form } from '../../base/form.ts';
+import type { ClaimedIdentity, IdentityProof } from '../../base/identity/identity.ts';
+import IdentityForm from '../../base/identity/IdentityForm.vue';
+import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
-import { path } from '../estate.ts';
-import type { ClaimedIdentity, IdentityProof } from '../parts/owner.ts';
-import OwnerForm from '../parts/OwnerForm.vue';
+import { linkTo } from '../../public/place.ts';
+import { estateId, path } from '../estate.ts';
 import { parseArea } from './parse-numbers.ts';
 import { T } from './words.ts';
 
@@ -22,6 +24,8 @@ const { hasRoll, codePath, submit } = defineProps<{
   submit: (proof: object, key: Form['key']) => Promise<void>;
 }>();
 
+// Only flat and name are taken from a sign-in. Its pass is never sent to a petition.
+const session = useSession(estateId);
 const fields = reactive({ phone: '', area: '' });
 const clearDraft = keepDraft(`${codePath}.stated`, fields);
 const showsErrors = ref(false);
@@ -45,7 +49,16 @@ async function submitCode(proof: IdentityProof, key: Form['key']): Promise<void>
 </script>
 
 <template>
-  <OwnerForm :draft="codePath" :label="label" :send-code="sendCode" :submit="submitCode" :check="validate" :phone="hasRoll ? undefined : fields.phone">
+  <IdentityForm
+    v-if="!session.isLoading"
+    :community="estateId"
+    :draft="codePath"
+    :label="label"
+    :send-code="sendCode"
+    :submit="submitCode"
+    :check="validate"
+    :phone="hasRoll ? undefined : fields.phone"
+  >
     <template #default="{ wrong }">
       <slot />
       <template v-if="!hasRoll">
@@ -61,9 +74,13 @@ async function submitCode(proof: IdentityProof, key: Form['key']): Promise<void>
     </template>
     <template #after><slot name="after" /></template>
     <template #outage>{{ say(T.outage) }}</template>
+    <!-- The usual other ways ask the committee for help, which must not learn of a petition. -->
     <template #no-code>
-      <p>{{ say(T.codeLimits) }}</p>
-      <p v-if="hasRoll">{{ advice }}</p>
+      <section class="panel petition-no-code">
+        <h2>{{ say(T.noCode) }}</h2>
+        <p class="small">{{ hasRoll ? advice : say(T.codeLimits) }}</p>
+        <a v-if="hasRoll" class="quiet" :href="linkTo('phone')">{{ say(T.changeNumber) }}</a>
+      </section>
     </template>
-  </OwnerForm>
+  </IdentityForm>
 </template>

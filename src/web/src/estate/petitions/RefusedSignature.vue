@@ -1,20 +1,20 @@
 <script setup lang="ts">
 /** A signature that the service has refused. Flat and name can be corrected, so that the neighbour need not sign again. */
-import { reactive, ref } from 'vue';
+import { ref } from 'vue';
 import { room } from '../../base/figures.ts';
+import FlatField from '../../base/identity/FlatField.vue';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
-import { unitComplaints } from '../../public/parts/unit.ts';
-import UnitFields from '../../public/parts/UnitFields.vue';
+import { estateId } from '../estate.ts';
 import { correctAndRequeue, removeFromQueue, sendQueued, type QueuedSignature } from './outbox.ts';
 import { T } from './words.ts';
 
 const { signature } = defineProps<{ signature: QueuedSignature }>();
-const fields = reactive({ ...signature.body.unit, name: signature.body.name });
+const [unit, name] = [ref(signature.body.unit), ref(signature.body.name)];
 const asksToDiscard = ref(false);
 
 function sendAgain(): void {
-  correctAndRequeue(signature, { building: fields.building.trim(), stair: fields.stair.trim(), room: fields.room.trim() }, fields.name.trim());
+  correctAndRequeue(signature, unit.value, name.value.trim());
   void sendQueued(signature.petition);
 }
 </script>
@@ -25,8 +25,8 @@ function sendAgain(): void {
       ><b>{{ say(T.refusedPrefix) }}{{ say(room(signature.body.unit)) }} <span lang="zh-CN">{{ signature.body.name }}</span></b><br />{{ signature.refusal }}</p
     >
     <p class="small">{{ say(T.correctHere) }}</p>
-    <UnitFields v-model:building="fields.building" v-model:stair="fields.stair" v-model:room="fields.room" :wrong="unitComplaints({}, '')" />
-    <TextField v-model="fields.name" :label="say(T.name)" :most="60" />
+    <FlatField v-model="unit" :community="estateId" />
+    <TextField v-model="name" :label="say(T.name)" :most="60" />
     <button type="submit" class="button main">{{ say(T.sendAgain) }}</button>
     <template v-if="asksToDiscard">
       <p class="panel warn small" role="alert">{{ say(T.discardWarning) }}</p>

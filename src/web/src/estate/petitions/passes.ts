@@ -1,12 +1,12 @@
 /**
- * Stores the passes that the service gives for a correct SMS code, so one code is enough for a whole visit. A pass is lost when the tab closes, except
- * the one received for opening a petition.
+ * Stores the passes that the service gives for a correct SMS code, so one code is enough for a whole visit. A pass is lost when the tab closes. The
+ * browser that opened a petition gets a new one for its cookie.
  */
 import { ref, watch, type Ref } from 'vue';
-import { Refused, type Ask } from '../../base/api.ts';
+import { fetchJson, Refused, type Ask } from '../../base/api.ts';
 import { forget, remember, remembered } from '../../base/memory.ts';
 import type { PetitionDetails } from '../../base/petition.ts';
-import { estateId } from '../estate.ts';
+import { estateId, path } from '../estate.ts';
 
 /** Returns a ref that is saved in the tab's storage. Its value is empty if there is no pass. */
 export function useStoredPass(name: string): Ref<string> {
@@ -16,25 +16,6 @@ export function useStoredPass(name: string): Ref<string> {
   return pass;
 }
 
-const OPENING_KEY = `yepiao.pass.${estateId}.opening`;
-
-function readOpeningPass(): string | undefined {
-  try {
-    return localStorage.getItem(OPENING_KEY) ?? undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function writeOpeningPass(secret: string): void {
-  try {
-    if (secret) localStorage.setItem(OPENING_KEY, secret);
-    else localStorage.removeItem(OPENING_KEY);
-  } catch {
-    // The browser blocks `localStorage`, so the pass lasts only as long as this tab.
-  }
-}
-
 /**
  * The last loaded details of each petition, for use without a signal. They contain names, so they are kept only in memory and cleared when the pass
  * changes.
@@ -42,23 +23,42 @@ function writeOpeningPass(secret: string): void {
 export const detailsCache = new Map<string, PetitionDetails>();
 
 export const initiatorPass = useStoredPass('initiator');
-initiatorPass.value = readOpeningPass() ?? initiatorPass.value;
-watch(
-  initiatorPass,
-  (secret) => {
-    detailsCache.clear();
-    if (!secret) writeOpeningPass('');
-  },
-  { flush: 'sync' },
-);
+watch(initiatorPass, () => detailsCache.clear(), { flush: 'sync' });
 
-/**
- * Stores the pass until the initiator signs out. A new SMS code may be unavailable, because anybody can use up the daily quota of codes for the
- * initiator's phone.
- */
-export function saveOpeningPass(secret: string): void {
-  initiatorPass.value = secret;
-  writeOpeningPass(secret);
+/** Where earlier releases kept the pass for an opened petition. */
+const OLD_PASS_KEY = `yepiao.pass.${estateId}.opening`;
+
+function readOldPass(): string {
+  try {
+    return localStorage.getItem(OLD_PASS_KEY) ?? '';
+  } catch {
+    return '';
+  }
+}
+
+/** If the tab has no pass, gets one for the petitions that this browser has opened. Without an answer, the initiator can still use a code. */
+async function resumeInitiator(): Promise<void> {
+  if (initiatorPass.value) return;
+  const answer = await fetchJson(path('initiator/resume'), { withCookies: true, fresh: true }).catch(() => undefined);
+  initiatorPass.value ||= answer?.pass?.secret ?? readOldPass();
+}
+
+/** Like `withPass` for the initiator, but renews a pass that has expired. Returns `undefined` if this browser is not an initiator's. */
+export async function askAsInitiator<T>(request: (options: Pick<Ask, 'fresh' | 'headers'>) => Promise<T>, mayRetry = true): Promise<T | undefined> {
+  await resumeInitiator();
+  if (!initiatorPass.value) return undefined;
+  try {
+    return await withPass(initiatorPass, request);
+  } catch (reason) {
+    if (!(reason instanceof Refused && reason.status === 401)) throw reason;
+    return mayRetry ? askAsInitiator(request, false) : undefined;
+  }
+}
+
+export async function signInitiatorOut(): Promise<void> {
+  await fetchJson(path('initiator/resume'), { method: 'DELETE', withCookies: true });
+  if (readOldPass()) localStorage.removeItem(OLD_PASS_KEY);
+  initiatorPass.value = '';
 }
 
 /** Runs a request with the options that send the pass. Clears the pass if it has expired. */

@@ -19,8 +19,8 @@ export const T = {
   hiddenFromCommittee: said('业委会看不到谁发起、谁签名，也不能叫停。', 'The committee sees neither who opened it nor who signed, and cannot stop it.'),
   hiddenInBrief: said('业委会看不到。', 'The committee cannot read it.'),
   readersNote: said('只有发起人和街道、社区的监督人员能看到房号和姓名。', 'Only the initiator and the supervisor see flats and names.'),
-  readersInBrief: said('发起人、街道社区、运营方可见。', 'The initiator, the supervisor and the operator can read it.'),
-  operatorNote: said('本网站的运营方在技术上能看到，信得过再签。', 'Whoever runs this site could technically read them, so you have to trust the operator.'),
+  readersInBrief: said('发起人、街道社区、管网站的人能看到。', 'The initiator, the supervisor and whoever runs this site can read it.'),
+  operatorNote: said('管这个网站的人在技术上能看到，信得过再签。', 'Whoever runs this site could technically read them, so you have to trust them.'),
   trustInitiator: said(
     '这一页不写发起人是谁，请只签您信得过的人发来的联名。',
     'This page does not name the initiator, so sign only what somebody whom you trust has sent you.',
@@ -55,6 +55,8 @@ export const T = {
   invalidArea: said('请填数字，例如 89.56', 'Enter a number, such as 89.56'),
   invalidCount: said('请填整数，例如 780', 'Enter a whole number, such as 780'),
   outage: said('请过一会儿再试。也可以找发起人，在纸上签名。', 'Try again later, or ask whoever began the petition to let you sign on paper.'),
+  noCode: said('收不到？', 'No code?'),
+  changeNumber: said('换手机号（以后的事才用新号码）', 'Change my number, for later matters'),
   codeLimits: said(
     '请核对手机号，再看看手机有没有拦截短信。同一个人一分钟只能收一条，一天最多十条。',
     'Check the number, and whether your phone blocked the SMS. One person gets one code a minute, and ten a day.',
@@ -97,13 +99,16 @@ export const T = {
   ),
   withdrawSignature: said('撤回签名', 'Withdraw'),
   done: said('完成', 'Done'),
+  backToPetition: said('回到联名', 'Back to the petition'),
+  answeringPoll: said('已按这份联名安排表决：去看看', 'A vote answers this petition: see it'),
   otherOwner: said('换一位业主', 'Another owner'),
   passExpired: said('时间有点久了，请再收一次验证码。', 'Some time has passed; please get another code.'),
 
   phoneHint: said('请填发起时收验证码的手机号。', 'Enter the number that got the code when you opened it.'),
-  sendCode: said('发验证码', 'Send the code'),
-  maybeSent: said('如果这个手机发起过联名，它会收到验证码：', 'If this phone has opened a petition, it gets a code: '),
-  goToPreviousStep: said('上一步', 'Back'),
+  noCodeForInitiator: said(
+    '发起过联名的手机号，才会收到短信。用发起时的那部手机打开，不用验证码。',
+    'Only a number that has opened a petition gets an SMS. On the phone on which you opened it, you need no code.',
+  ),
   noneOpened: said('这个手机没有发起过联名。', 'This phone has opened no petition.'),
   signOut: said('退出发起人页面', 'Leave the initiator’s page'),
 
@@ -143,7 +148,8 @@ export const T = {
   abandonWarning: said('放弃以后，已有的签名全部作废，不能恢复。', 'All signatures will be void. This cannot be undone.'),
   confirmAbandon: said('确定放弃', 'Give it up now'),
   cancel: said('取消', 'Cancel'),
-  deliverTable: said('还差一步：把签名册送到街道', 'One more step: take the table to the subdistrict office'),
+  deliverTable: said('网上已递交，签名册请送街道', 'Handed in online: now take the table to the subdistrict office'),
+  askForAddress: said('不知道街道办事处在哪里，可以问居委会，或者打 12345。', 'For the office’s address, ask the residents’ committee or call 12345.'),
   nextStep: said(
     '请打印签名册，交给街道，不要交给业委会。有签名纸的，带上原件。',
     'Print the table and take it with any signed sheets to the subdistrict office, not to the committee.',

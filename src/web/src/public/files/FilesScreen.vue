@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Everything that is public as a file, and what it is for. */
 import { Download, Wrench } from 'lucide';
+import { ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { deadline } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
@@ -59,22 +60,27 @@ const RESTRICTED = said('选举档案的公开期已满。为保护业主的信�
 const ERASED = said('保存期限已满，选举档案已经删除。下面的文件仍然公开。', 'The period of retention is over and the record is erased. The files below stay public.');
 const publicUntil = ({ zh, en }: Said): Said => said(`选举档案公开到 ${zh}，以后只给本小区的业主和工作人员。`, `The record is public until ${en}; afterwards it is for this estate’s owners and staff.`);
 const TECHNICAL = said('给技术人员的文件', 'Files for technicians');
+const AS_OWNER = said('业主下载选举档案', 'Owners download the record');
+const isDownloading = ref(false);
 const VERIFY = said('在浏览器里核对选举档案', 'Check the record in the browser');
 </script>
 
 <template>
-  <p v-if="isPublic()">{{ say(INTRO) }}</p>
-  <p v-else-if="beganVoting(poll)" class="panel">{{ say(poll.record_access === 'erased' ? ERASED : RESTRICTED) }}</p>
-  <p v-if="hasRecord() && poll.record_public_until" class="soft">{{ say(publicUntil(deadline(poll.record_public_until))) }}</p>
-  <OwnerDownload v-if="poll.record_access === 'restricted' && beganVoting(poll)" />
-  <div v-if="kept().length > 0" class="card lines">
-    <a v-for="own in kept()" :key="own.name" class="go" :href="address(own.at)" :download="own.name"><AppIcon :icon="Download" /><span class="grow">{{ say(own.what) }}</span></a>
-  </div>
-  <TimeStamps v-if="beganVoting(poll)" />
-  <FoldPart :title="say(TECHNICAL)" :icon="Wrench">
-    <a v-for="own in technical()" :key="own.name" class="go" :href="address(own.at)" :download="own.name">
-      <AppIcon :icon="Download" /><span class="grow">{{ say(own.what) }}<code class="soft below">{{ own.name }}</code></span>
-    </a>
-  </FoldPart>
-  <div v-if="hasRecord()" class="foot"><a class="button main" :href="`/verify?poll=${encodeURIComponent(pollId)}`">{{ say(VERIFY) }}</a></div>
+  <OwnerDownload v-if="isDownloading" :community="poll.community" />
+  <template v-else>
+    <p v-if="isPublic()">{{ say(INTRO) }}</p>
+    <p v-else-if="beganVoting(poll)" class="panel">{{ say(poll.record_access === 'erased' ? ERASED : RESTRICTED) }}</p>
+    <p v-if="hasRecord() && poll.record_public_until" class="soft">{{ say(publicUntil(deadline(poll.record_public_until))) }}</p>
+    <button v-if="poll.record_access === 'restricted' && beganVoting(poll)" type="button" class="button main" @click="isDownloading = true">{{ say(AS_OWNER) }}</button>
+    <div v-if="kept().length > 0" class="card lines">
+      <a v-for="own in kept()" :key="own.name" class="go" :href="address(own.at)" :download="own.name"><AppIcon :icon="Download" /><span class="grow">{{ say(own.what) }}</span></a>
+    </div>
+    <TimeStamps v-if="beganVoting(poll)" />
+    <FoldPart :title="say(TECHNICAL)" :icon="Wrench">
+      <a v-for="own in technical()" :key="own.name" class="go" :href="address(own.at)" :download="own.name">
+        <AppIcon :icon="Download" /><span class="grow">{{ say(own.what) }}<code class="soft below">{{ own.name }}</code></span>
+      </a>
+    </FoldPart>
+    <div v-if="hasRecord()" class="foot"><a class="button main" :href="`/verify?poll=${encodeURIComponent(pollId)}`">{{ say(VERIFY) }}</a></div>
+  </template>
 </template>

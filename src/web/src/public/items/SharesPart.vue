@@ -7,21 +7,22 @@ import { asRefused, query, type Answer } from '../../base/asked.ts';
 import { ESTIMATE } from '../../base/comparison.ts';
 import { area, room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
+import FlatField from '../../base/identity/FlatField.vue';
+import { findFlatComplaint, loadIdentity } from '../../base/identity/identity.ts';
 import { say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
 import '../../base/styles/cost.css';
-import UnitFields from '../parts/UnitFields.vue';
-import { unitComplaints } from '../parts/unit.ts';
 
-const { source, final = false } = defineProps<{
+const { community, source, final = false } = defineProps<{
+  community: string;
   /** The path of the table. */
   source: `polls/${string}/shares` | `communities/${string}/board/${string}/shares`;
   /** Whether it splits what the work finally cost. */
   final?: boolean;
 }>();
-const unit = ref({ building: '', stair: '', room: '' });
+const unit = ref(loadIdentity(community).unit);
 const found = shallowRef<Answer<'/api/v1/public/polls/{poll}/shares'>>();
 const isOutside = ref(false);
 const { problem, wrong, send } = useForm();
@@ -68,7 +69,7 @@ const T = {
 <template>
   <form class="card" aria-labelledby="shares" @submit.prevent="find">
     <h2 id="shares">{{ say(final ? T.finalTitle : T.title) }}</h2>
-    <UnitFields v-model:building="unit.building" v-model:stair="unit.stair" v-model:room="unit.room" :wrong="unitComplaints(wrong)" />
+    <FlatField v-model="unit" :community="community" :wrong="findFlatComplaint(wrong, '')" />
     <FormProblem :problem="problem" />
     <button class="button">{{ say(T.find) }}</button>
     <div ref="answer" role="status">

@@ -1,0 +1,79 @@
+<script setup lang="ts">
+/** Asks for a code. The boxes are only drawn: one real input takes what is typed, pasted or filled in by the phone. */
+import { computed, onBeforeUnmount, ref, useId, useTemplateRef, watch } from 'vue';
+import { said } from '../../audit/said.ts';
+import { say } from '../lang.ts';
+import './code.css';
+
+const { inputId, label, wrong, sentAt, isIdNumber } = defineProps<{
+  inputId?: string;
+  /** A label that is shown. Without it, only screen readers get one. */
+  label?: string;
+  wrong?: string | undefined;
+  /** When the last code was sent, by the phone's clock. With it, the field offers another code after a minute. */
+  sentAt?: number;
+  /** Asks for the last four characters of an ID number instead. */
+  isIdNumber?: boolean;
+}>();
+defineEmits<{ again: [] }>();
+const code = defineModel<string>({ required: true });
+
+const T = {
+  code: said('短信里的六位数字', 'The six digits in the message'),
+  again: said('没收到，再发一次', 'It did not come: send another'),
+};
+const RESEND_AFTER_MS = 61_000;
+
+const id = inputId ?? useId();
+const input = useTemplateRef<HTMLInputElement>('input');
+defineExpose({ focus: () => input.value?.focus() });
+const length = computed(() => (isIdNumber ? 4 : 6));
+
+const now = ref(Date.now());
+const timer = setInterval(() => (now.value = Date.now()), 1000);
+onBeforeUnmount(() => clearInterval(timer));
+const secondsLeft = computed(() => Math.min(60, Math.ceil(((sentAt ?? 0) + RESEND_AFTER_MS - now.value) / 1000)));
+
+function type(event: Event): void {
+  const field = event.target as HTMLInputElement;
+  // Some keyboards and messages have full-width digits and spaces.
+  const characters = field.value.normalize('NFKC').replace(isIdNumber ? /[^0-9Xx]/g : /\D/g, '');
+  field.value = characters.slice(0, length.value);
+  code.value = field.value;
+}
+
+// Otherwise the right code would be typed behind the wrong one.
+watch(
+  () => wrong,
+  () => {
+    if (wrong && code.value.length === length.value) code.value = '';
+  },
+);
+</script>
+
+<template>
+  <div class="code-field" :class="{ wrong }">
+    <label :for="id" :class="{ unseen: !label }">{{ label ?? say(T.code) }}</label>
+    <div class="digits">
+      <span v-for="place in length" :key="place" aria-hidden="true" :class="{ here: Math.min(code.length + 1, length) === place }">{{ code[place - 1] }}</span>
+      <input
+        :id="id"
+        ref="input"
+        type="text"
+        spellcheck="false"
+        required
+        :value="code"
+        :inputmode="isIdNumber ? 'text' : 'numeric'"
+        :autocomplete="isIdNumber ? 'off' : 'one-time-code'"
+        :aria-invalid="wrong ? true : undefined"
+        :aria-describedby="wrong ? `${id}-wrong` : undefined"
+        @input="type"
+      />
+    </div>
+    <p v-if="wrong" :id="`${id}-wrong`" class="complaint" role="alert"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
+    <template v-if="sentAt !== undefined">
+      <p v-if="secondsLeft > 0" class="small soft">{{ say(said(`${secondsLeft} 秒后可以重新发送`, `Another can be sent in ${secondsLeft} s`)) }}</p>
+      <button v-else type="button" class="quiet" @click="$emit('again')">{{ say(T.again) }}</button>
+    </template>
+  </div>
+</template>

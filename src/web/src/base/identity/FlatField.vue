@@ -1,0 +1,161 @@
+<script setup lang="ts">
+/** Asks for a flat: typed in any spelling, with suggestions from the roll, or chosen by building. A flat that the roll lacks can be typed too. */
+import { computed, nextTick, ref, shallowReactive, shallowRef, useId, useTemplateRef, watch } from 'vue';
+import { said } from '../../audit/said.ts';
+import { fetchJson } from '../api.ts';
+import { query } from '../asked.ts';
+import { building as nameBuilding, room } from '../figures.ts';
+import { say } from '../lang.ts';
+import './flat.css';
+import { matchBuildings, matchFlats, readAddress } from './flats.ts';
+import { toAddress, type Address } from './identity.ts';
+
+const { community, label, wrong, optional } = defineProps<{
+  community: string;
+  label?: string;
+  /** What the service finds wrong: see `findFlatComplaint`. */
+  wrong?: string | undefined;
+  optional?: boolean;
+}>();
+const address = defineModel<Address>({ required: true });
+
+const T = {
+  flat: said('房号', 'Flat'),
+  example: said('如 3-2-501', 'e.g. 3-2-501'),
+  choose: said('按楼栋选', 'Choose'),
+  building: said('楼栋', 'Building'),
+  whichFlat: said('哪一户', 'Which one'),
+  unnamed: said('不分楼栋', 'No building'),
+  needsBuilding: said('请连楼栋、单元一起写，如 3-2-501', 'Write building and stair too, as in 3-2-501'),
+  suggestions: said('可能是这几户', 'Suggestions'),
+};
+const MAX_SUGGESTIONS = 3;
+const MAX_MATCHED_BUILDINGS = 3;
+
+const id = useId();
+const input = useTemplateRef<HTMLInputElement>('input');
+const buildingSelect = useTemplateRef<HTMLSelectElement>('buildingSelect');
+const text = ref('');
+const isSuggesting = ref(false);
+const activeIndex = ref(-1);
+const isChoosing = ref(false);
+const chosenBuilding = ref<string>();
+const buildings = shallowRef<readonly string[]>([]);
+const flatsByBuilding = shallowReactive(new Map<string, readonly Address[]>());
+
+// Suggestions are only a help, so a request that fails is not reported.
+const route = `communities/${encodeURIComponent(community)}/flats` as const;
+void fetchJson(route).then(
+  (answer) => (buildings.value = answer.buildings),
+  () => undefined,
+);
+async function loadFlats(building: string): Promise<void> {
+  if (flatsByBuilding.has(building)) return;
+  flatsByBuilding.set(building, []);
+  // `query` would leave out the empty name of a roll without buildings.
+  const answer = await fetchJson(`${route}${query({ building }) || '?building='}`).catch(() => undefined);
+  if (answer) flatsByBuilding.set(building, answer.flats.map(toAddress));
+  else flatsByBuilding.delete(building);
+}
+
+const toLabel = (flat: Address): string => room(flat).zh;
+watch(
+  () => toLabel(address.value),
+  (given) => {
+    if (given !== toLabel(readAddress(text.value))) text.value = given;
+  },
+  { immediate: true },
+);
+
+const matchedBuildings = computed(() => (isSuggesting.value ? matchBuildings(text.value, buildings.value).slice(0, MAX_MATCHED_BUILDINGS) : []));
+watch(matchedBuildings, (names) => names.forEach((name) => void loadFlats(name)));
+watch(chosenBuilding, (name) => name !== undefined && void loadFlats(name));
+
+const suggestions = computed(() => {
+  const flats = matchedBuildings.value.flatMap((name) => flatsByBuilding.get(name) ?? []);
+  const isComplete = flats.some((flat) => toLabel(flat) === toLabel(address.value));
+  return isComplete ? [] : matchFlats(text.value, flats).slice(0, MAX_SUGGESTIONS);
+});
+const lacksBuilding = computed(() => /^\d{3,4}$/.test(text.value.trim()) && matchBuildings(text.value, buildings.value).length === 0 && buildings.value.length > 0);
+const flatsToChoose = computed(() => (chosenBuilding.value === undefined ? [] : (flatsByBuilding.get(chosenBuilding.value) ?? [])));
+
+function type(event: Event): void {
+  text.value = (event.target as HTMLInputElement).value;
+  address.value = readAddress(text.value);
+  [isSuggesting.value, activeIndex.value] = [text.value.trim() !== '', -1];
+}
+
+function pick(flat: Address | undefined): void {
+  if (!flat) return;
+  [text.value, address.value, isSuggesting.value] = [toLabel(flat), flat, false];
+}
+
+function move(step: number): void {
+  activeIndex.value = Math.max(-1, Math.min(suggestions.value.length - 1, activeIndex.value + step));
+}
+
+function pickActive(event: KeyboardEvent): void {
+  const flat = suggestions.value[activeIndex.value];
+  if (flat) event.preventDefault();
+  pick(flat);
+}
+
+async function toggleChoice(): Promise<void> {
+  [isChoosing.value, isSuggesting.value] = [!isChoosing.value, false];
+  await nextTick();
+  (buildingSelect.value ?? input.value)?.focus();
+}
+</script>
+
+<template>
+  <div class="field flat-field" :class="{ wrong }">
+    <label :for="id">{{ label ?? say(T.flat) }}</label>
+    <div class="flat-input">
+      <input
+        :id="id"
+        ref="input"
+        :value="text"
+        type="text"
+        role="combobox"
+        autocomplete="off"
+        maxlength="40"
+        aria-autocomplete="list"
+        :placeholder="say(T.example)"
+        :required="!optional"
+        :aria-expanded="suggestions.length > 0"
+        :aria-controls="`${id}-list`"
+        :aria-activedescendant="suggestions[activeIndex] && `${id}-${activeIndex}`"
+        :aria-invalid="wrong ? true : undefined"
+        :aria-describedby="wrong ? `${id}-wrong` : undefined"
+        @input="type"
+        @keydown.down.prevent="move(1)"
+        @keydown.up.prevent="move(-1)"
+        @keydown.enter="pickActive"
+        @keydown.esc="isSuggesting = false"
+      />
+      <button v-if="buildings.length > 0" type="button" class="quiet" :aria-expanded="isChoosing" @click="toggleChoice">{{ say(T.choose) }}</button>
+    </div>
+    <ul v-show="suggestions.length > 0" :id="`${id}-list`" class="flat-suggestions" role="listbox" :aria-label="say(T.suggestions)">
+      <li v-for="(flat, index) in suggestions" :id="`${id}-${index}`" :key="index" role="option" :aria-selected="index === activeIndex" @click="pick(flat)">{{
+        say(room(flat))
+      }}</li>
+    </ul>
+    <p v-if="lacksBuilding" class="small is-warn" role="status">{{ say(T.needsBuilding) }}</p>
+    <div v-if="isChoosing" class="pair">
+      <label
+        >{{ say(T.building) }}
+        <select ref="buildingSelect" v-model="chosenBuilding">
+          <option v-for="name in buildings" :key="name" :value="name">{{ say(name ? nameBuilding(name) : T.unnamed) }}</option>
+        </select>
+      </label>
+      <label
+        >{{ say(T.whichFlat) }}
+        <select :key="chosenBuilding ?? ''" :disabled="flatsToChoose.length === 0" @change="pick(flatsToChoose[($event.target as HTMLSelectElement).selectedIndex - 1])">
+          <option value="" />
+          <option v-for="(flat, index) in flatsToChoose" :key="index">{{ say(room({ ...flat, building: '' })) }}</option>
+        </select>
+      </label>
+    </div>
+    <p v-if="wrong" :id="`${id}-wrong`" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong }}</p>
+  </div>
+</template>

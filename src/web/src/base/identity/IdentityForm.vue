@@ -1,0 +1,167 @@
+<script setup lang="ts">
+/**
+ * The identity step, in two screens with their own headings: flat and name, then the code sent to the phone. The service answers strangers as it answers
+ * owners, so no text here may claim that a code was sent. Slots: the default one stands above the flat and `after` below the name; `no-code` takes the
+ * place of the other ways; `outage` says what to do while SMS are out.
+ */
+import { computed, reactive, ref, useId, useTemplateRef, watch } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { Refused } from '../api.ts';
+import { keepDraft } from '../draft.ts';
+import { room } from '../figures.ts';
+import { useForm, type Form } from '../form.ts';
+import { say } from '../lang.ts';
+import FormProblem from '../parts/FormProblem.vue';
+import OutageNote from '../parts/OutageNote.vue';
+import PrivacyNote from '../parts/PrivacyNote.vue';
+import SenderNote from '../parts/SenderNote.vue';
+import CodeField from './CodeField.vue';
+import FlatField from './FlatField.vue';
+import './identity.css';
+import { findFlatComplaint, loadIdentity, saveIdentity, type ClaimedIdentity, type IdentityProof } from './identity.ts';
+import OtherWays from './OtherWays.vue';
+import { useStep, type Step } from './step.ts';
+
+const { community, draft, title, heading, sendLabel, label, sendCode, resendCode, submit, check, phone, isPhoneOnly, poll } = defineProps<{
+  community: string;
+  /** The storage key under which the tab saves the input. */
+  draft: string;
+  /** Another title for the page's head. */
+  title?: Said | undefined;
+  /** Another heading for the first screen. */
+  heading?: Said | undefined;
+  /** Another label for the first button. */
+  sendLabel?: string | undefined;
+  /** Another label for the last button. */
+  label?: string | undefined;
+  sendCode: (claim: ClaimedIdentity, key: Form['key']) => Promise<{ challenge: string }>;
+  /** Sends a second code and keeps the first one valid. If this prop is omitted, a new code replaces the first. */
+  resendCode?: (claim: ClaimedIdentity & { challenge: string }, key: Form['key']) => Promise<{ challenge: string }>;
+  submit: (proof: IdentityProof, key: Form['key']) => Promise<void>;
+  /** Validates the slot's fields before a code is sent, so that no SMS is wasted. */
+  check?: () => boolean;
+  /** The number that gets the code, if the slot asks for one. Otherwise the code goes to the number on the roll. */
+  phone?: string | undefined;
+  /** Asks for no flat and no name: the slot's phone number is all. */
+  isPhoneOnly?: boolean;
+  /** The poll that the other ways are about. */
+  poll?: string | undefined;
+}>();
+defineSlots<{
+  default?(props: { wrong: Form['wrong'] }): unknown;
+  after?(props: { wrong: Form['wrong']; claim: ClaimedIdentity }): unknown;
+  'no-code'?(): unknown;
+  outage?(): unknown;
+}>();
+
+const T = {
+  whichFlat: said('您是哪一户？', 'Which flat is yours?'),
+  name: said('业主姓名', 'Owner’s name'),
+  nameHint: said('和房产证上的一样', 'As on the title deed'),
+  sendCode: said('发验证码', 'Send the code'),
+  enterCode: said('请填短信验证码', 'Enter the code from the SMS'),
+  change: said('修改', 'Change'),
+  onlyIfOnRoll: said('和名册对得上，才会收到短信', 'An SMS comes only if this matches the roll'),
+  next: said('下一步', 'Next'),
+};
+/** If the owner goes back and forward again within this time, no new code is sent. */
+const CODE_REUSE_MS = 5 * 60_000;
+/** After this time the code is worthless, so a form that is opened again starts at its first screen. */
+const CODE_LIFE_MS = 10 * 60_000;
+
+const fields = reactive({ asksForCode: false, challenge: '', sentAt: 0, sentFor: '' });
+const clearDraft = keepDraft(draft, fields);
+const known = loadIdentity(community);
+const [unit, name, code] = [ref(known.unit), ref(known.name), ref('')];
+const claim = computed((): ClaimedIdentity => ({ unit: unit.value, name: name.value.trim() }));
+watch(claim, () => saveIdentity(community, claim.value));
+/** A code is only valid for one flat, name and phone. */
+const subject = computed(() => JSON.stringify([isPhoneOnly || claim.value, phone]));
+const hasCodeWithin = (time: number): boolean => fields.sentFor === subject.value && Date.now() - fields.sentAt < time;
+fields.asksForCode &&= hasCodeWithin(CODE_LIFE_MS);
+
+const nameId = useId();
+const { sending, problem, wrong, key, send } = useForm();
+
+function goBack(): void {
+  [fields.asksForCode, problem.value] = [false, undefined];
+}
+const step = computed((): Step => (fields.asksForCode ? { title, heading: T.enterCode, back: goBack } : { title, heading: heading ?? T.whichFlat }));
+useStep(step, useTemplateRef<HTMLElement>('headingElement'));
+
+async function requestCode(request: Promise<{ challenge: string }>): Promise<void> {
+  const sentFor = subject.value;
+  Object.assign(fields, { challenge: (await request).challenge, sentAt: Date.now(), sentFor });
+  code.value = '';
+}
+
+async function goToCode(): Promise<void> {
+  if (check?.() === false) return;
+  if (!hasCodeWithin(CODE_REUSE_MS)) await requestCode(sendCode(claim.value, key));
+  fields.asksForCode = true;
+}
+
+async function sendAnotherCode(): Promise<void> {
+  try {
+    if (resendCode) return await requestCode(resendCode({ ...claim.value, challenge: fields.challenge }, key));
+  } catch (reason) {
+    if (!(reason instanceof Refused) || !['code_worthless', 'code_sent_twice'].includes(reason.code)) throw reason;
+  }
+  await requestCode(sendCode(claim.value, key));
+}
+
+async function submitCode(): Promise<void> {
+  try {
+    await submit({ ...claim.value, challenge: fields.challenge, code: code.value }, key);
+    clearDraft();
+  } catch (reason) {
+    if (reason instanceof Refused && reason.fields.some(({ pointer }) => pointer !== '/code')) fields.asksForCode = false;
+    throw reason;
+  }
+}
+</script>
+
+<template>
+  <form v-if="fields.asksForCode" class="task identity" @submit.prevent="send(submitCode)">
+    <h1 ref="headingElement" class="above-claim" tabindex="-1">{{ say(step.heading) }}</h1>
+    <p class="row small claim">
+      <b class="grow"
+        ><template v-if="!isPhoneOnly">{{ say(room(unit)) }}&emsp;<span lang="zh-CN">{{ claim.name }}</span></template> {{ phone }}</b
+      >
+      <button type="button" class="quiet" @click="goBack">{{ say(T.change) }}</button>
+    </p>
+    <p v-if="phone === undefined" class="small soft">{{ say(T.onlyIfOnRoll) }}</p>
+    <CodeField v-model="code" :sent-at="fields.sentAt" :wrong="wrong['code']" @again="send(sendAnotherCode)" />
+    <SenderNote />
+    <FormProblem :problem="wrong['code'] ? undefined : problem" />
+    <OutageNote :when="['estate_codes_out']"><slot name="outage" /></OutageNote>
+    <slot name="no-code"><OtherWays :community="community" :poll="poll" /></slot>
+    <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ label ?? say(T.next) }}</button></div>
+  </form>
+  <form v-else class="task identity" @submit.prevent="send(goToCode)">
+    <h1 ref="headingElement" tabindex="-1">{{ say(step.heading) }}</h1>
+    <OutageNote :when="['estate_codes_out']"><slot name="outage" /></OutageNote>
+    <slot :wrong="wrong" />
+    <template v-if="!isPhoneOnly">
+      <FlatField v-model="unit" :community="community" :wrong="findFlatComplaint(wrong)" />
+      <div class="field" :class="{ wrong: wrong['name'] }">
+        <label :for="nameId">{{ say(T.name) }}</label>
+        <input
+          :id="nameId"
+          v-model="name"
+          type="text"
+          autocomplete="name"
+          required
+          :placeholder="say(T.nameHint)"
+          :aria-invalid="wrong['name'] ? true : undefined"
+          :aria-describedby="wrong['name'] && `${nameId}-wrong`"
+        />
+        <p v-if="wrong['name']" :id="`${nameId}-wrong`" class="complaint"><span aria-hidden="true">✗ </span>{{ wrong['name'] }}</p>
+      </div>
+    </template>
+    <slot name="after" :wrong="wrong" :claim="claim" />
+    <FormProblem :problem="problem" />
+    <PrivacyNote />
+    <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ sendLabel ?? say(T.sendCode) }}</button></div>
+  </form>
+</template>

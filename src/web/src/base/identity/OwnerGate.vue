@@ -1,0 +1,127 @@
+<script setup lang="ts">
+/** Shows its slot to an owner who is signed in. Until then it fills the screen with the identity step, which has its own heading. */
+import { computed, nextTick, reactive, ref, watch } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { fetchJson } from '../api.ts';
+import { keepDraft } from '../draft.ts';
+import { day, room } from '../figures.ts';
+import type { Form } from '../form.ts';
+import { say } from '../lang.ts';
+import { W } from '../words.ts';
+import { toAddress, type Address, type ClaimedIdentity, type IdentityProof } from './identity.ts';
+import IdentityForm from './IdentityForm.vue';
+import OwnerChoice from './OwnerChoice.vue';
+import { useSession, type Session } from './session.ts';
+
+/** `expired`: the service has refused the pass. `other_owner`: somebody else wants to use the phone. */
+type Reason = 'expired' | 'other_owner';
+
+const { community, needs, label, poll } = defineProps<{
+  community: string;
+  /** `code`: being remembered is not enough, the owner must have entered a code within the hour. */
+  needs: 'remembered' | 'code';
+  /** Another label for the button below the code. */
+  label?: string | undefined;
+  /** The poll that the other ways are about. */
+  poll?: string | undefined;
+}>();
+const emit = defineEmits<{ otherOwner: []; /** A code was entered just now. */ signedIn: [] }>();
+defineSlots<{
+  default(props: { pass: string; name: string; flat: Address; hasCode: boolean; leave: (reason: Reason) => void }): unknown;
+}>();
+
+const T = {
+  remember: said('记住这部手机', 'Remember this phone'),
+  notIfBorrowed: said('借别人的手机，不要勾', 'Not on a borrowed phone'),
+  expired: said('时间久了，请再验证一次。您填的内容还在。', 'It has been a while, so confirm again. What you wrote is still here.'),
+  needsCode: said('这件事要再收一次验证码', 'This takes a new code'),
+  outage: said('可以过一会儿再试，或者找业委会、居委会当面办。', 'Try again later, or see the owners’ or the residents’ committee.'),
+};
+
+const session = useSession(community);
+const options = reactive({ shouldRemember: false, isAdding: false });
+keepDraft('owner.options', options);
+const hasExpired = ref(false);
+const isRenewing = ref(false);
+const owner = computed(() => (needs === 'remembered' || session.owner?.hasCode ? session.owner : undefined));
+
+function describeEnd({ name, unit, reason, changed_at }: Session['ended'][number]): Said {
+  if (changed_at) {
+    const { zh, en } = day(changed_at);
+    return said(
+      `${name}在名册上的手机号，${zh}改过，请重新验证。不是您要改的，请马上找居委会或街道。`,
+      `The number of ${name} on the roll was changed on ${en}, so confirm again. If you did not ask for that, tell the residents’ committee or the street office at once.`,
+    );
+  }
+  if (reason !== 'roll_changed') return said(`${name}已经退出，请重新验证。`, `${name} was signed out, so confirm again.`);
+  const flat = room(toAddress(unit));
+  return said(`名册上${flat.zh}的业主有变动，${name}要重新验证。`, `The owners of ${flat.en} on the roll have changed, so ${name} has to confirm again.`);
+}
+
+const isRemembered = ({ unit, name }: ClaimedIdentity): boolean => session.remembered.some((known) => known.name === name && room(known.unit).zh === room(unit).zh);
+
+const route = `communities/${encodeURIComponent(community)}/owner/code` as const;
+const sendCode = (body: ClaimedIdentity, key: Form['key']) => fetchJson(route, { body, headers: key(body) });
+const resendCode = (body: ClaimedIdentity, key: Form['key']) => fetchJson(`${route}/again`, { body, headers: key(body) });
+
+async function signIn(proof: IdentityProof, key: Form['key']): Promise<void> {
+  const previous = session.owner?.id;
+  await session.signIn(proof, options.shouldRemember, key);
+  Object.assign(options, { shouldRemember: false, isAdding: false });
+  hasExpired.value = false;
+  if (previous && previous !== session.owner?.id) emit('otherOwner');
+  emit('signedIn');
+}
+
+function leave(reason: Reason): void {
+  hasExpired.value = reason === 'expired';
+  if (reason === 'other_owner') {
+    session.choose();
+    emit('otherOwner');
+  } else {
+    // The slot is mounted anew, so that it asks again with the new pass.
+    isRenewing.value = true;
+    void session.renew().then(() => (isRenewing.value = false));
+  }
+}
+
+// The step's heading had the focus, and is gone.
+watch(
+  () => owner.value?.id,
+  async (id) => {
+    if (!id) return;
+    await nextTick();
+    scrollTo(0, 0);
+    document.querySelector<HTMLElement>('main h1')?.focus();
+  },
+);
+</script>
+
+<template>
+  <p v-if="isRenewing || (session.isLoading && !owner)" class="soft" role="status">{{ say(W.waiting) }}</p>
+  <slot v-else-if="owner" :key="owner.id" v-bind="{ pass: owner.pass, name: owner.name, flat: owner.unit, hasCode: owner.hasCode, leave }" />
+  <OwnerChoice v-else-if="!session.owner && session.remembered.length > 0 && !options.isAdding" :owners="session.remembered" @choose="session.choose" @add="options.isAdding = true">
+    <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{ say(describeEnd(ended)) }}</p>
+  </OwnerChoice>
+  <IdentityForm
+    v-else
+    draft="owner"
+    :community="community"
+    :heading="session.owner && T.needsCode"
+    :label="label"
+    :poll="poll"
+    :send-code="sendCode"
+    :resend-code="resendCode"
+    :submit="signIn"
+  >
+    <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{ say(describeEnd(ended)) }}</p>
+    <p v-if="hasExpired && session.ended.length === 0" class="panel warn small" role="status">{{ say(T.expired) }}</p>
+    <template #after="{ claim }">
+      <label v-if="!isRemembered(claim)" class="remember">
+        <input v-model="options.shouldRemember" type="checkbox" />
+        <span><b>{{ say(T.remember) }}</b> <span class="small soft">{{ say(T.notIfBorrowed) }}</span></span>
+      </label>
+    </template>
+    <template #outage>{{ say(T.outage) }}</template>
+  </IdentityForm>
+</template>

@@ -1,0 +1,157 @@
+/**
+ * Who is signed in to an estate. The pass for an SMS code stays in the tab. Owners who asked to be remembered are in a cookie that no script can read;
+ * the service exchanges it for passes of less power.
+ */
+import { computed, reactive, ref, shallowRef } from 'vue';
+import { fetchJson, Refused } from '../api.ts';
+import type { Schema } from '../asked.ts';
+import type { Form } from '../form.ts';
+import { forget, remember, remembered } from '../memory.ts';
+import { clearIdentity, saveIdentity, toAddress, type ClaimedIdentity, type IdentityProof } from './identity.ts';
+
+/** Flat and name are spelled as on the roll. */
+export interface SignedInOwner extends ClaimedIdentity {
+  readonly id: string;
+  /** For the header `Yepiao-Secret`. */
+  readonly pass: string;
+  /** Whether the pass is for a code within the hour, and not from the cookie. */
+  readonly hasCode: boolean;
+}
+
+export interface Session {
+  /** Who acts. Nobody does while the cookie is being read, or if it names several and none was chosen. */
+  readonly owner: SignedInOwner | undefined;
+  /** Those whom this browser remembers. */
+  readonly remembered: readonly SignedInOwner[];
+  /** Those whom it remembered until their number changed, their flat was sold or they signed out everywhere. */
+  readonly ended: readonly Schema<'EndedSignIn'>[];
+  readonly isLoading: boolean;
+  /** Resolves to `owner`, once the cookie has been read. */
+  findOwner(this: void): Promise<SignedInOwner | undefined>;
+  /** Runs a request with the options that send the owner's pass. An expired pass is renewed from the cookie, if that is possible. */
+  withPass<T>(this: void, request: (options: { fresh: true; headers: Record<string, string> }) => Promise<T>): Promise<T>;
+  signIn(this: void, proof: IdentityProof, shouldRemember: boolean, key: Form['key']): Promise<void>;
+  /** Lets a remembered owner act; without an id, nobody, so that the gate asks who is next. */
+  choose(this: void, id?: string): void;
+  /** Drops a pass that has expired, and reads the cookie again. */
+  renew(this: void): Promise<void>;
+  /** Makes this browser forget the owner. `everywhere` ends their sign-ins in all browsers, and needs `owner.hasCode`. */
+  signOut(this: void, everywhere?: boolean): Promise<void>;
+}
+
+const NOBODY = 'nobody';
+/** A little less than the service's hour, so that nobody fills in a form with a pass that is about to end. */
+const CODE_PASS_MS = 55 * 60_000;
+
+function toOwner({ id, name, unit, secret }: Schema<'OwnerPass'>, hasCode: boolean): SignedInOwner {
+  return { id, name, unit: toAddress(unit), pass: secret, hasCode };
+}
+
+function loadOwnerWithCode(key: string): SignedInOwner | undefined {
+  try {
+    const { owner, until = 0 } = JSON.parse(remembered(key) ?? '{}') as { owner?: SignedInOwner; until?: number };
+    return Date.now() < until ? owner : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function createSession(community: string): Session {
+  const route = `communities/${encodeURIComponent(community)}/owner` as const;
+  const [passKey, choiceKey] = [`yepiao.owner.${community}.pass`, `yepiao.owner.${community}.choice`];
+  const ownerWithCode = shallowRef(loadOwnerWithCode(passKey));
+  const rememberedOwners = shallowRef<readonly SignedInOwner[]>([]);
+  const ended = shallowRef<Session['ended']>([]);
+  const chosenId = ref(remembered(choiceKey));
+  const isLoading = ref(true);
+  const owner = computed(() => {
+    const all = rememberedOwners.value;
+    return ownerWithCode.value ?? (chosenId.value === undefined && all.length === 1 ? all[0] : all.find(({ id }) => id === chosenId.value));
+  });
+
+  async function resume(): Promise<void> {
+    // Without an answer, the owner can still sign in by a code.
+    const answer = await fetchJson(`${route}/resume`, { withCookies: true, fresh: true }).catch(() => undefined);
+    rememberedOwners.value = answer?.owners.map((pass) => toOwner(pass, false)) ?? [];
+    ended.value = answer?.ended ?? [];
+    if (owner.value) saveIdentity(community, owner.value);
+    isLoading.value = false;
+  }
+  let resuming = resume();
+
+  function dropCodePass(): void {
+    ownerWithCode.value = undefined;
+    forget(passKey);
+  }
+
+  function choose(id = NOBODY): void {
+    dropCodePass();
+    chosenId.value = id;
+    remember(choiceKey, id);
+    if (owner.value) saveIdentity(community, owner.value);
+    else clearIdentity(community);
+  }
+
+  async function findOwner(): Promise<SignedInOwner | undefined> {
+    await resuming;
+    return owner.value;
+  }
+
+  async function renew(): Promise<void> {
+    // The new pass must be the same person's, even if somebody else is the only one left in the cookie.
+    chosenId.value = owner.value?.id ?? chosenId.value;
+    resuming = resume();
+    await resuming;
+    dropCodePass();
+  }
+
+  const leave = (body: { id: string; everywhere?: boolean }, pass = '') =>
+    fetchJson(`${route}/leave`, { body, withCookies: true, headers: { 'Yepiao-Secret': pass } });
+
+  return reactive({
+    owner,
+    remembered: rememberedOwners,
+    ended,
+    isLoading,
+    findOwner,
+    choose,
+    renew,
+    async withPass<T>(request: (options: { fresh: true; headers: Record<string, string> }) => Promise<T>): Promise<T> {
+      const attempt = async (): Promise<T> => request({ fresh: true, headers: { 'Yepiao-Secret': (await findOwner())?.pass ?? '' } });
+      try {
+        return await attempt();
+      } catch (reason) {
+        if (!(reason instanceof Refused && reason.code === 'owner_pass_ended')) throw reason;
+        await renew();
+        if (!owner.value) throw reason;
+        return attempt();
+      }
+    },
+    async signIn(proof: IdentityProof, shouldRemember: boolean, key: Form['key']): Promise<void> {
+      const body = { ...proof, remember: shouldRemember };
+      const signedIn = toOwner(await fetchJson(`${route}/pass`, { body, withCookies: true, headers: key(body) }), true);
+      // The form has shown why the earlier sign-in ended, and need not show it again.
+      if (!shouldRemember && ended.value.some(({ id }) => id === signedIn.id)) await leave({ id: signedIn.id }).catch(() => undefined);
+      if (shouldRemember || ended.value.length > 0) await resume();
+      choose(signedIn.id);
+      ownerWithCode.value = signedIn;
+      remember(passKey, JSON.stringify({ owner: signedIn, until: Date.now() + CODE_PASS_MS }));
+      saveIdentity(community, signedIn);
+    },
+    async signOut(everywhere = false): Promise<void> {
+      if (!owner.value) return;
+      await leave({ id: owner.value.id, everywhere }, owner.value.pass);
+      await resume();
+      choose();
+    },
+  });
+}
+
+const sessions = new Map<string, Session>();
+
+/** The one reactive session of an estate. The first call reads the cookie. */
+export function useSession(community: string): Session {
+  const session = sessions.get(community) ?? createSession(community);
+  sessions.set(community, session);
+  return session;
+}

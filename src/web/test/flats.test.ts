@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest';
+import { matchBuildings, matchFlats, readAddress } from '../src/base/identity/flats.ts';
+
+const FLATS = ['1', '2'].flatMap((stair) => ['501', '502', '601'].map((room) => ({ building: '3', stair, room })));
+const suggest = (typed: string): string[] => matchFlats(typed, FLATS).map(({ stair, room }) => `${stair}-${room}`);
+
+it('only an address that is plain numbers is divided in the browser', () => {
+  expect(['３－２－５０１', '3 501', '三栋501'].map(readAddress)).toEqual([
+    { building: '3', stair: '2', room: '501' },
+    { building: '3', stair: '', room: '501' },
+    { building: '', stair: '', room: '三栋501' },
+  ]);
+});
+
+it('a building is matched by its whole number or its name', () => {
+  const buildings = ['3', '30', '二期3栋', '车位'];
+  expect(['3-2', '三号楼2单元', '二期3栋5', '车位B', '4'].map((typed) => matchBuildings(typed, buildings))).toEqual([
+    ['3', '二期3栋'],
+    ['3', '二期3栋'],
+    ['二期3栋'],
+    ['车位'],
+    [],
+  ]);
+});
+
+it('flats are suggested from the beginning of an address, also without the stair', () => {
+  expect(['3-2-50', '三栋2单元6', '3栋501', '3-2-7'].map(suggest)).toEqual([['2-501', '2-502'], ['2-601'], ['1-501', '2-501'], []]);
+});
