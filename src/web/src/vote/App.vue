@@ -3,7 +3,7 @@
 import { ChevronLeft, Eye, Mail, Phone } from 'lucide';
 import { computed, onMounted, ref, shallowRef, watch, type Component } from 'vue';
 import { wordsOf } from '../base/aloud.ts';
-import { lang, say } from '../base/lang.ts';
+import { say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import PhoneFrame from '../base/parts/PhoneFrame.vue';
 import { quiet } from '../base/speech.ts';
@@ -16,7 +16,7 @@ import WhoseScreen from './parts/WhoseScreen.vue';
 import { isRemote } from './slip.ts';
 import { dropSecondTap } from './taps.ts';
 import { clearChoices } from './choosing.ts';
-import { back, failedToLoad, startRemote, state } from './voting.ts';
+import { back, failedToLoad, keepPlace, startRemote, state } from './voting.ts';
 import { W } from './words.ts';
 
 const main = ref<HTMLElement>();
@@ -47,6 +47,7 @@ const guard = (): void => history.pushState({ yepiao: 'within' }, '', location.p
 let guarded = false;
 watch([() => state.screen, () => state.aside, () => state.item], () => {
   quiet();
+  keepPlace();
   if (canGoBack.value && !guarded) {
     guarded = true;
     guard();
@@ -70,14 +71,13 @@ async function openRemote(): Promise<void> {
     failedToLoad(openRemote);
   }
 }
-watch(lang, () => (document.title = `${say(W.brand)} · ${say(W.whose)}`), { immediate: true });
 </script>
 
 <template>
   <PhoneFrame :name="state.poll?.community_name" :reads="() => wordsOf(main)" @click.capture="dropSecondTap">
     <template v-if="canGoBack" #head>
       <button type="button" class="tool back" @click="back()"><AppIcon :icon="ChevronLeft" />{{ say(W.back) }}</button>
-      <b v-if="ballotScreen && state.screen === 'item' && !state.aside" class="step">{{ say(W.question) }} {{ state.item + 1 }} {{ say(W.of) }} {{ state.asks.length }} {{ say(W.items) }}</b>
+      <b v-if="ballotScreen && state.screen === 'item' && !state.aside" class="step">{{ say(W.step(state.item + 1, state.asks.length)) }}</b>
       <b v-else-if="state.screen === 'review' && !state.aside">{{ say(W.lastStep) }}</b>
     </template>
     <template v-if="reached > 0" #below>

@@ -33,6 +33,8 @@ export interface Kept {
   readonly referred?: Referred;
   readonly sent?: SentCode;
   readonly choices: readonly (Choice | null)[];
+  /** The question that was on the screen, from 0. The review comes after the last. */
+  readonly place?: number;
   /** Signed, and perhaps sent. */
   readonly cast?: Cast;
 }

@@ -6,6 +6,7 @@ const LOADERS = {
   check: () => import('./parts/CheckScreen.vue'),
   denial: () => import('./parts/DenialScreen.vue'),
   official: () => import('./parts/OfficialPart.vue'),
+  otherWays: () => import('../base/identity/OtherWays.vue'),
   reminder: () => import('./parts/ReminderPart.vue'),
 };
 
@@ -19,6 +20,7 @@ export const [AsideScreen, CheckScreen, DenialScreen, OfficialPart] = [
   later(LOADERS.denial),
   later(LOADERS.official),
 ];
+export const OtherWays = later(LOADERS.otherWays);
 export const ReminderPart = later(LOADERS.reminder);
 
 /** The screens from the first question to the receipt, once they are loaded. */

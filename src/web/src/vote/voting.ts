@@ -95,6 +95,8 @@ let cast: Cast | undefined;
 /** Counts the ballots that were sealed: the hash of an older one is ignored. */
 let sealing = 0;
 let timer = 0;
+/** The question that was last on the screen. The review comes after the last. */
+let place = 0;
 
 const path = (rest = ''): string => `polls/${slip?.poll ?? ''}${rest && `/${rest}`}`;
 
@@ -102,9 +104,16 @@ const path = (rest = ''): string => `polls/${slip?.poll ?? ''}${rest && `/${rest
 export function keepBallot(): void {
   if (!slip || state.screen === 'done') return;
   const { referred, sent } = state;
-  keep({ slip, choices: cast ? [] : state.choices, ...(confirmed && { session: confirmed }), ...(referred && { referred }), ...(sent && { sent }), ...(cast && { cast }) });
+  keep({ slip, choices: cast ? [] : state.choices, place, ...(confirmed && { session: confirmed }), ...(referred && { referred }), ...(sent && { sent }), ...(cast && { cast }) });
   clearTimeout(timer);
   timer = window.setTimeout(forgetBallot, KEPT_FOR);
+}
+
+/** Notes which question is on the screen, so that a tab that is loaded again goes on there. */
+export function keepPlace(): void {
+  if (state.screen !== 'item' && state.screen !== 'review') return;
+  place = state.screen === 'item' ? state.item : state.asks.length;
+  keepBallot();
 }
 
 /** Does something that may fail, and shows what failed. */
@@ -161,6 +170,7 @@ export async function start(poll: string | undefined, fresh: Slip | undefined): 
   state.referred = same?.referred;
   state.sent = same?.sent;
   cast = same?.cast;
+  place = same?.place ?? 0;
   const choices = same?.choices ?? [];
   keepBallot();
   await attempt(() => open(choices));
@@ -277,15 +287,20 @@ async function fetchToken(of: string): Promise<Refused | undefined> {
 /** Gets another token for the confirmed session; false if that has ended. */
 const renewToken = async (): Promise<boolean> => !(await fetchToken(confirmed));
 
-/** Leaves the first screen: for the second factor, or for the first question if the voter is recognised already. */
+/** Leaves the first screen: for the second factor, or for where the voter was if they are recognised already. */
 export function startBallot(): void {
-  state.screen = !state.recognised ? 'factor' : state.signed ? 'review' : 'item';
-  state.item = 0;
+  const open = state.choices.indexOf(null);
+  const next = open === -1 ? place : Math.min(open, place);
+  state.item = Math.min(next, state.asks.length - 1);
+  if (!state.recognised) state.screen = 'factor';
+  else if (state.signed) state.screen = 'review';
+  else if (next < state.asks.length) state.screen = 'item';
+  else review();
 }
 
 /** Posts to the session. If it has ended meanwhile a new one replaces it, which takes the same codes. */
-async function askSession<T>(rest: string, more: object = {}): Promise<T> {
-  const post = (): Promise<T> => json<T>(path(`cast-sessions/${rest}`), { body: { session: state.session?.session, ...more } });
+async function askSession<T>(rest: string, more: object = {}, route = `cast-sessions/${rest}`): Promise<T> {
+  const post = (): Promise<T> => json<T>(path(route), { body: { session: state.session?.session, ...more } });
   try {
     return await post();
   } catch (reason) {
@@ -302,10 +317,10 @@ async function askSession<T>(rest: string, more: object = {}): Promise<T> {
 }
 
 /** Asks the staff to bring a paper ballot. It needs no second factor: whoever gets no code is the one who needs paper. */
-export async function requestPaper(): Promise<void> {
-  await askSession('request', { wants: 'paper' });
-  // A request after a vote is not ended by one, so the page says nothing more of it.
+export async function requestPaper(): Promise<Schemas['CreatedOwnRequest']> {
+  const created = await askSession<Schemas['CreatedOwnRequest']>('', { way: 'paper' }, 'voter-requests/own');
   if (state.session) state.session.paper_requested = !state.session.counts;
+  return created;
 }
 
 /** Sends a code by SMS to the voter's phone. If one was sent a moment ago it is still good: then only the time to wait is noted. */

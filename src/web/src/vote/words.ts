@@ -8,6 +8,7 @@ export const W = {
   close: said('回到选票', 'Back to the ballot'),
   loading: said('正在打开您的选票', 'Opening your ballot'),
   number: said('编号（告诉工作人员）：', 'Number (for the staff): '),
+  estatePage: said('回小区首页', 'To the estate’s page'),
   publicPage: said('看公开页', 'To the public page'),
 
   whose: said('这是您家的选票', "This is your household's ballot"),
@@ -43,7 +44,6 @@ export const W = {
   incomplete: said('请先把格子填满。', 'Please fill in all boxes first.'),
   outageOtherWay: said('请点下面的按钮，换一种办法证明；也可以用纸质选票。', 'Choose another way below, or vote on paper.'),
   outagePaper: said('请过一会儿再试，或者找工作人员要纸质选票。', 'Try again later, or ask the staff for a paper ballot.'),
-  notGot: said('收不到？请工作人员帮忙', 'No code? Ask the staff for help'),
   witness: said('请工作人员看证件', 'Show the staff your ID'),
   witnessHow: said('请计票人，或您的楼栋长、单元长、网格长看身份证，并把这两个号码告诉他。', 'Show a teller or building chief your ID and tell both numbers.'),
   witnessCompany: said('请计票人，或您的楼栋长、单元长、网格长看营业执照和授权书，并把这两个号码告诉他。', 'Show a teller or building chief the business licence and your authorisation, and tell both numbers.'),
@@ -59,9 +59,7 @@ export const W = {
   official: said('官方实名认证', 'A real-name service'),
   bySms: said('用手机验证码', 'Use an SMS code'),
 
-  question: said('第', ''),
-  of: said('项，共', 'of'),
-  items: said('项', ''),
+  step: (number: number, count: number) => said(`第 ${number} 项，共 ${count} 项`, `${number} of ${count}`),
   lastStep: said('最后一步', 'Last step'),
 
   review: said('请核对', 'Review'),
@@ -75,7 +73,7 @@ export const W = {
   signed: said('您的选票已经加密，还没有投出。这部手机上不再显示选了什么。', 'Your ballot is encrypted and was not cast yet. This phone no longer shows what you chose.'),
   fillInAgain: said('重新填写', 'Fill in another'),
   sealing: said('正在加密', 'Encrypting'),
-  sealed: said('已加密，加密核对码（不用记）', 'Encrypted. Fingerprint (no need to keep it):'),
+  sealed: said('已加密。加密核对码（不用记，检查时才用）：', 'Encrypted. Fingerprint (only needed for a check):'),
   cast: said('投出选票', 'Cast my ballot'),
   check: said('先检查加密', 'Check the encryption first'),
 
@@ -103,6 +101,11 @@ export const W = {
   opensAt: said('投票开始的时间：', 'The voting begins: '),
   countsAlready: said('这一户已经有一张选票计入：', 'A ballot of this voter counts already: '),
   countsOnPaper: said('这一户已经用纸质选票投过：', 'This voter has voted on paper already: '),
+  noBallot: said('到现在，没有收到您家的选票。', 'No ballot of your household has come.'),
+  noBallotHint: said(
+    '交了纸质选票的，计票人登记以后才显示。用手机投过的，请带着回执找工作人员。',
+    'A paper ballot shows once the tellers have entered it. If you voted by phone, take your receipt to the staff.',
+  ),
   soon: said('请大约等', 'Wait about'),
   minutes: said('分钟。', 'minutes.'),
 
@@ -110,7 +113,7 @@ export const W = {
   newSlip: said('申请补发通知单', 'Ask for a new slip'),
   denial: said('我没投过', 'I did not vote'),
   paper: said('我要纸质选票', 'Paper ballot'),
-  paperRequested: said('已申请纸质选票。用手机投了票，申请就自动取消。', 'You asked for paper. Voting here ends that request.'),
+  paperRequested: said('已申请纸质选票。用手机投了票，就不用再填纸质的。', 'A paper ballot is asked for. If you vote here, you need not fill it in.'),
   help: said('请人帮忙', 'Get help'),
   secrecy: said('别人能知道我选了什么吗', 'Who can see my choices?'),
 } as const;

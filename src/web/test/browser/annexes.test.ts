@@ -115,7 +115,7 @@ async function choose(owner: number, voter: Voter): Promise<Page> {
   await page.locator('button.answer', { hasText: '反对' }).click();
   return page;
 }
-const chosen = (page: Page): Promise<string> => page.locator('button.answer[aria-pressed=true]').innerText();
+const chosen = (page: Page): Promise<string> => page.locator('button.answer[aria-checked=true]').innerText();
 
 it('an annex opens beside the ballot, which keeps its choice', async () => {
   const voter = await openSlip(browser, voting.slip(1));

@@ -1,6 +1,7 @@
 /** An owner on a phone chooses among offers and reads what a repair would cost her; the public page shows the same. */
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { fillFlat } from './identity.ts';
 import { Program, type Json } from './program.ts';
 import { Reader, text } from './reader.ts';
 import { inSight } from './sight.ts';
@@ -122,7 +123,7 @@ describe('three companies', () => {
     // WeChat loads the page again on the way back from a document.
     await page.reload();
     await page.getByRole('button', { name: '继续投票' }).click();
-    expect(await answer(page, '绿园物业').getAttribute('aria-pressed')).toBe('true');
+    expect(await answer(page, '绿园物业').getAttribute('aria-checked')).toBe('true');
     await shoot(page, 'offers-chosen');
     await main(page).click();
     await page.locator('main code').waitFor();
@@ -258,15 +259,13 @@ describe('the roof of one building', () => {
     });
     await reader.visit('#/items', PHONE, async (page) => {
       const lookUp = async (building: string, stair: string): Promise<void> => {
-        await page.getByLabel('楼栋').fill(building);
-        await page.getByLabel('单元').fill(stair);
-        await page.getByLabel('房号').fill('101');
+        await fillFlat(page, { building, stair, room: '101' });
         await page.getByRole('button', { name: '查分摊' }).click();
       };
       await lookUp('5', '1');
       await page.getByText('不用分摊这笔钱').waitFor();
       expect(await page.locator('form .panel.bad').count()).toBe(0);
-      await page.getByLabel('楼栋').fill('3');
+      await fillFlat(page, { building: '3', room: '1' });
       await page.getByText('不用分摊这笔钱').waitFor({ state: 'detached' });
       await lookUp('3', '');
       await page.getByText('有楼栋、单元的，请都填上').waitFor();

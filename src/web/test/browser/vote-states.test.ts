@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Program, programPath } from './program.ts';
+import { inSight } from './sight.ts';
 import { launch } from './site.ts';
 import { HELPER, lastFour, OWNERS, Stage } from './stage.ts';
 import { castIt, chooseAll, isFitForTheOld, leaksNothing, main, openSlip, recogniseByDigits, see, seeTitle, title, type Voter } from './voter.ts';
@@ -96,10 +97,10 @@ it('one tap asks the staff for a paper ballot, without a code', async () => {
   await page.getByRole('button', { name: '我要纸质选票' }).click();
   await page.getByText('计票人可能认出').waitFor();
   await page.getByRole('button', { name: '请给我家送纸质选票' }).click();
-  await page.getByText('这个申请自动取消').waitFor();
+  await page.getByText('这还不是投票').waitFor();
   await main(page).click();
   await seeTitle(page, /这是您家的选票/);
-  expect(await page.innerText('main')).toContain('已申请纸质选票。用手机投了票，申请就自动取消');
+  expect(await page.innerText('main')).toContain('已申请纸质选票。用手机投了票，就不用再填纸质的');
   // Also for whoever scans the slip again another day.
   const later = await openSlip(browser, voting.slip(1));
   await later.page.getByText('已申请纸质选票').waitFor();
@@ -260,6 +261,7 @@ it('shows who comes again what counts; whoever did not vote says so, and the sta
     const words = await page.locator('main').innerText();
     expect(words).toContain('已经有一张选票计入');
     expect(words).toContain('截止前可以重新投');
+    expect(await inSight(page.getByRole('button', { name: '我没投过' }))).toBe(1);
   });
   const voter = await openSlip(browser, voting.slip(1));
   const { page } = voter;
@@ -449,6 +451,7 @@ it('closed: nobody votes any more, and whoever has a ballot there may still deny
   await voting.end();
   await see(browser, voting.slip(6), /投票已经截止/, 'vote-closed', async ({ page }) => {
     expect(await page.getByRole('button', { name: /我没投过|我要纸质选票/ }).count()).toBe(0);
+    expect(await page.innerText('[role=alert]')).toContain('没有收到您家的选票');
     expect(await page.locator('main a', { hasText: '看公开页' }).getAttribute('href')).toBe(stage.page);
   });
   await see(browser, voting.slip(1), /投票已经截止/, 'vote-closed-voted', async ({ page }) => {

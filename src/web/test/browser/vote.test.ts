@@ -58,10 +58,11 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
       await look('factor');
       await main(page).click();
       await page.locator('#typed').waitFor();
+      await page.getByRole('link', { name: '换手机号' }).waitFor();
       await look('code');
       // Only the box that is typed into shows the focus.
       await page.locator('#typed').focus();
-      expect(await page.locator('#typed, .boxes .here').evaluateAll((all) => all.map((own) => getComputedStyle(own).outlineStyle))).toEqual(['solid', 'none']);
+      expect(await page.locator('#typed, .digits .here').evaluateAll((all) => all.map((own) => getComputedStyle(own).outlineStyle))).toEqual(['solid', 'none']);
       const sent = await demo.code();
       await page.locator('#typed').fill(sent === '000000' ? '111111' : '000000');
       await main(page).click();
@@ -76,6 +77,14 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
       await main(page).click();
       await page.locator('[role=alert]').waitFor();
       await chooseAll(voter, look);
+      // The foot says that more answers follow, until the last one was on the screen.
+      const more = page.getByRole('button', { name: /下面还有 \d 项/ });
+      await page.getByRole('button', { name: '大字' }).click();
+      await more.waitFor();
+      await look('review-large');
+      await page.locator('.answerof').last().evaluate((answer) => answer.scrollIntoView());
+      await more.waitFor({ state: 'detached' });
+      await page.getByRole('button', { name: '大字' }).click();
       await look('review');
       expect(await page.locator('main').innerText()).toMatch(/您的票还没有投出[^]*还可以再选 4 人/);
       await castIt(voter);
@@ -167,14 +176,15 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     const voter = await openSlip(browser, demo.slip());
     const { page } = voter;
     /** Tabs to what has these words and presses it; as somebody does who sees no pointer. */
-    const press = async (words: RegExp, key = 'Enter'): Promise<void> => {
-      for (let count = 0; count < 60; count += 1) {
+    const press = async (words: RegExp, key = 'Enter', tabs = 60): Promise<void> => {
+      for (let count = 0; count < tabs; count += 1) {
         await page.keyboard.press('Tab');
         if (words.test(await page.evaluate(() => document.activeElement?.textContent ?? ''))) return page.keyboard.press(key);
       }
       throw new Error(`no way by keyboard to ${words}`);
     };
     await seeTitle(page, /这是您家的选票/);
+    const titles = new Set([await page.title()]);
     await press(/开始投票/);
     await press(/发送验证码/);
     await page.locator('#typed').waitFor();
@@ -183,14 +193,23 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     for (;;) {
       await page.locator('.step').waitFor();
       const [before, committee] = [await title(page), (await page.locator('button.person').count()) > 0];
+      titles.add(await page.title());
       await press(committee ? /^\s*1 / : /同意/, 'Space');
       const last = /核对/.test(await main(page).innerText());
-      await press(/下一步|去核对/);
-      if (committee) await press(/就选这些/);
+      if (committee) {
+        await press(/选好了/, 'Enter', 2);
+        await press(/就选这些/);
+      } else {
+        await page.keyboard.press('ArrowDown');
+        await page.getByRole('radio', { name: '反对', checked: true }).waitFor();
+        await press(/下一步|去核对/, 'Enter', 1);
+      }
       if (last) break;
       await page.waitForFunction((old) => document.querySelector('h1')?.innerText !== old, before);
     }
     await page.locator('main code').waitFor();
+    // The first screen, four questions and the review.
+    expect(titles.add(await page.title()).size).toBe(6);
     await press(/投出选票/);
     await seeTitle(page, /已投票/);
     await voter.context.close();
@@ -210,7 +229,10 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await seeTitle(page, /这是您家的选票/);
     expect(await page.locator('main').innerText()).toContain('您的选择还在');
     await main(page).click();
-    await page.locator('.step').waitFor();
+    await page.locator('.step', { hasText: '第 2 项' }).waitFor();
+    await page.getByRole('button', { name: '返回' }).click();
+    // A text of one line needs no tap.
+    await page.getByText('业主委员会由五名委员组成').waitFor();
     expect(await page.locator('button.person').nth(2).getAttribute('aria-pressed')).toBe('true');
     expect(voter.requests.filter((request) => request.url().endsWith('/cast-sessions/code')).length).toBe(1);
     await page.getByRole('button', { name: '离开' }).click();
@@ -292,7 +314,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await main(page).click();
     // The code goes out as the screen opens. Left unread, the next test would take it for its own.
     await demo.code();
-    await page.getByRole('button', { name: /收不到/ }).click();
+    await page.getByRole('button', { name: '请工作人员看证件' }).click();
     await seeTitle(page, /请工作人员看证件/);
     await isFitForTheOld(page, 'vote-witness');
     expect(await inSight(page.locator('.two, .foot[role=status]'))).toBe(2);
@@ -329,6 +351,7 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await second.page.reload();
     await seeTitle(second.page, /您已经投过票了/);
     await isFitForTheOld(second.page, 'vote-voted-already');
+    expect(await inSight(second.page.locator('.foot').getByRole('button', { name: '我没投过' }))).toBe(1);
     await second.page.getByRole('button', { name: '我没投过' }).click();
     await isFitForTheOld(second.page, 'vote-denial');
     await main(second.page).click();

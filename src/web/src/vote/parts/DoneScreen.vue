@@ -69,5 +69,6 @@ function save(): void {
     </FoldPart>
     <a class="quiet" :href="`/p/${counted.poll}#/check/${encodeURIComponent(counted.tracker)}`">{{ say(W.findInLog) }}</a>
     <p class="soft small">{{ say(W.result) }}</p>
+    <a v-if="state.poll" class="quiet" :href="`/e/${state.poll.community}`">{{ say(W.estatePage) }}</a>
   </template>
 </template>

@@ -3,13 +3,13 @@
 import { computed, nextTick, onBeforeUnmount, ref } from 'vue';
 import { Refused } from '../../base/api.ts';
 import HelperPart from '../../base/HelperPart.vue';
+import CodeField from '../../base/identity/CodeField.vue';
 import { say } from '../../base/lang.ts';
 import OutageNote from '../../base/parts/OutageNote.vue';
 import { APART } from '../kept.ts';
-import { OfficialPart } from '../later.ts';
+import { OfficialPart, OtherWays } from '../later.ts';
 import { checkConfirmation, confirm, sendCode, serialShown, state } from '../voting.ts';
 import { W } from '../words.ts';
-import BoxesField from './BoxesField.vue';
 import { guarding } from './guarding.ts';
 import ProblemPart from './ProblemPart.vue';
 import SentPart from './SentPart.vue';
@@ -27,7 +27,7 @@ const long = computed(() => (way.value === 'sms' ? 6 : 4));
 const isCompany = computed(() => !state.session?.voter.name.includes('*'));
 const typed = ref('');
 const incomplete = ref(false);
-const field = ref<InstanceType<typeof BoxesField>>();
+const field = ref<InstanceType<typeof CodeField>>();
 /** Seconds until another code may be asked for. */
 const wait = ref(0);
 const sending = ref(false);
@@ -113,8 +113,7 @@ tick();
   <form v-else-if="way !== 'witness'" novalidate @submit.prevent="submit">
     <SentPart v-if="way === 'sms' && !sending && state.sent?.phone" :phone="state.sent.phone" :wait="wait - APART" />
     <p v-else-if="way === 'sms'" role="status">{{ state.sent && !sending && wait <= APART ? say(W.sentJustNow) : '' }}</p>
-    <label for="typed">{{ say(way === 'sms' ? W.code : W.digits) }}</label>
-    <BoxesField id="typed" ref="field" :long="long" :code="way === 'sms'" :typed="typed" @typed="(typed = $event), (incomplete = false)" />
+    <CodeField ref="field" v-model="typed" input-id="typed" :label="say(way === 'sms' ? W.code : W.digits)" :is-id-number="way !== 'sms'" @update:model-value="incomplete = false" />
     <div class="foot"><button type="submit" class="button main" :disabled="busy">{{ say(W.confirm) }}</button></div>
     <!-- Whoever presses it too early is led back to the field for the code that is on its way. -->
     <button v-if="way === 'sms'" type="button" :class="early ? 'quiet' : 'button'" @click="early ? field?.focus() : send()">{{ early || say(W.resend) }}</button>
@@ -136,7 +135,9 @@ tick();
     <HelperPart :contact="state.poll?.contact" />
   </template>
 
-  <button v-if="way !== 'witness' && ways.includes('witness')" type="button" class="button" @click="choose('witness')">{{ say(way === 'sms' ? W.notGot : W.witness) }}</button>
+  <OtherWays v-if="state.poll && way === 'sms'" :community="state.poll.community" :poll="state.poll.id" :contact="state.poll.contact" />
+  <button v-if="way !== 'witness' && ways.includes('witness')" type="button" class="button" @click="choose('witness')">{{ say(W.witness) }}</button>
+  <OtherWays v-if="state.poll && way === 'witness'" :community="state.poll.community" :poll="state.poll.id" />
   <button v-if="way !== 'sms' && ways.includes('sms')" type="button" class="quiet" @click="choose('sms')">{{ say(W.bySms) }}</button>
   <button v-if="way !== 'official' && ways.includes('official')" type="button" class="quiet" @click="choose('official')">{{ say(W.official) }}</button>
   <button v-if="way !== 'digits' && ways.includes('digits')" type="button" class="quiet" @click="choose('digits')">{{ say(W.byDigits) }}</button>

@@ -8,9 +8,11 @@ import { answerSaid, choiceSaid, chosen, isComplete, type Ask } from '../asks.ts
 import { choose, next } from '../choosing.ts';
 import { findShare } from '../shares.ts';
 import { state } from '../voting.ts';
+import { W } from '../words.ts';
 import { T } from './item-words.ts';
 import CandidateCard from './CandidateCard.vue';
 import OfferAnswers from './OfferAnswers.vue';
+import { chooseByArrow, describeRadio } from './radios.ts';
 import RestorePart from './RestorePart.vue';
 import TitleLine from './TitleLine.vue';
 
@@ -24,11 +26,16 @@ const annexes = computed(() => {
 });
 /** What money is spent on is shown without a tap, if the answers then still come soon. */
 const showsText = computed(() => item.value?.type === 'matter' && item.value.amount !== undefined && ask.value.text.length <= 100);
+/** Two lines take no more room than the link that would open them. */
+const MAX_UNFOLDED = 36;
 const choice = computed(() => state.choices[state.item] ?? null);
 const count = computed(() => chosen(choice.value));
 const max = computed(() => ask.value.question.max);
 const complete = computed(() => isComplete(ask.value, choice.value));
 const marked = (index: number): boolean => choice.value !== null && choice.value !== 'blank' && choice.value[index] === true;
+const picked = computed(() => ask.value.question.answers.findIndex((_, index) => marked(index)));
+/** The candidate who was pressed last. The keyboard finds a way on right after this one, and need not pass all the others. */
+const pressed = ref<number>();
 const full = ref(false);
 const wanting = ref(false);
 /** Whether the voter is asked about votes that would stay unused. */
@@ -43,6 +50,7 @@ const only = (index: number): void => {
 
 function toggle(index: number): void {
   wanting.value = asking.value = false;
+  pressed.value = index;
   const old = choice.value === null || choice.value === 'blank' ? ask.value.question.answers.map(() => false) : [...choice.value];
   full.value = !old[index] && count.value >= max.value;
   // One too many is explained; it takes nobody's place silently.
@@ -66,11 +74,12 @@ function go(): void {
 </script>
 
 <template>
-  <TitleLine><span lang="zh-CN">{{ ask.title }}</span></TitleLine>
+  <TitleLine :name="say(W.step(state.item + 1, state.asks.length))"><span lang="zh-CN">{{ ask.title }}</span></TitleLine>
   <p v-if="ask.kind === 'committee'" class="small soft last">{{ lang === 'zh' ? `共 ${ask.candidates.length} 人，最多选 ${max} 人` : `${ask.candidates.length} candidates; choose at most ${max}` }}</p>
   <p v-if="ask.kind === 'choice'" class="small soft last">{{ say(T.onlyOne) }}</p>
   <p v-if="lang === 'en'" class="soft small last">{{ say(T.original) }}</p>
-  <details v-if="ask.text" class="whole" :open="showsText">
+  <p v-if="ask.text && ask.text.length <= MAX_UNFOLDED" class="brief small text" lang="zh-CN">{{ ask.text }}</p>
+  <details v-else-if="ask.text" class="whole" :open="showsText">
     <summary>{{ say(T.wholeText) }}</summary>
     <p class="text" lang="zh-CN">{{ ask.text }}</p>
   </details>
@@ -78,17 +87,18 @@ function go(): void {
   <AnnexList :poll="state.poll?.id ?? ''" :annexes="annexes" />
 
   <div v-if="ask.kind === 'committee'" class="people" role="group" :aria-label="ask.title">
-    <CandidateCard
-      v-for="(candidate, index) in ask.candidates"
-      :key="`${state.item}-${index}`"
-      :candidate="candidate"
-      :label="ask.question.answers[index] ?? ''"
-      :number="index + 1"
-      :chosen="marked(index)"
-      :struck="ask.struck?.[index]"
-      :choosable="!ask.struck?.[index] || marked(index)"
-      @choose="toggle(index)"
-    />
+    <template v-for="(candidate, index) in ask.candidates" :key="`${state.item}-${index}`">
+      <CandidateCard
+        :candidate="candidate"
+        :label="ask.question.answers[index] ?? ''"
+        :number="index + 1"
+        :chosen="marked(index)"
+        :struck="ask.struck?.[index]"
+        :choosable="!ask.struck?.[index] || marked(index)"
+        @choose="toggle(index)"
+      />
+      <button v-if="pressed === index && complete" type="button" class="skip" @click="go">{{ say(T.chosenAll) }}</button>
+    </template>
     <button v-if="ask.question.blank" type="button" class="answer" :class="{ chosen: choice === 'blank' }" :aria-pressed="choice === 'blank'" @click="blank">
       <span class="mark" aria-hidden="true"></span>
       <span class="beside">{{ say(T.blank) }}<br /><small class="small">{{ say(T.blankHint) }}</small></span>
@@ -96,18 +106,18 @@ function go(): void {
     </button>
   </div>
 
-  <OfferAnswers v-else-if="item?.type === 'choice'" :ask="ask" :item="item" :marked="marked" @choose="only" />
+  <OfferAnswers v-else-if="item?.type === 'choice'" :ask="ask" :item="item" :picked="picked" @choose="only" />
 
   <template v-else>
     <CandidateCard v-for="candidate in ask.candidates" :key="state.item" :candidate="candidate" :label="candidate.name" :struck="ask.struck?.[0]" />
-    <div role="group" :aria-label="ask.title">
+    <div role="radiogroup" :aria-label="ask.title" @keydown="chooseByArrow">
       <button
         v-for="(answer, index) in ask.question.answers"
         :key="answer"
         type="button"
         class="answer"
         :class="{ chosen: marked(index) }"
-        :aria-pressed="marked(index)"
+        v-bind="describeRadio(index, picked)"
         @click="only(index)"
       >
         <span class="mark" aria-hidden="true"></span>

@@ -12,8 +12,9 @@ import { answerSaid, type Ask, type ChoiceItem } from '../asks.ts';
 import { findShare } from '../shares.ts';
 import { state } from '../voting.ts';
 import { T } from './item-words.ts';
+import { chooseByArrow, describeRadio } from './radios.ts';
 
-const { ask, item } = defineProps<{ ask: Ask; item: ChoiceItem; marked: (index: number) => boolean }>();
+const { ask, item } = defineProps<{ ask: Ask; item: ChoiceItem; picked: number }>();
 defineEmits<{ choose: [index: number] }>();
 
 const shares = computed(() => item.offers.map((_, offer) => findShare(state.session?.shares, ask, offer)));
@@ -46,20 +47,20 @@ function showWhole({ target }: Event): void {
       <template #annexes="{ offer }"><AnnexList :poll="state.poll?.id ?? ''" :annexes="offer.annexes" /></template>
     </OfferTable>
   </details>
-  <div class="offers" role="group" :aria-label="ask.title">
+  <div class="offers" role="radiogroup" :aria-label="ask.title" @keydown="chooseByArrow">
     <button
       v-for="({ words, facts, meaning }, index) in answers"
       :key="index"
       type="button"
       class="answer"
-      :class="{ chosen: marked(index) }"
-      :aria-pressed="marked(index)"
+      :class="{ chosen: index === picked }"
+      v-bind="describeRadio(index, picked)"
       @click="$emit('choose', index)"
     >
       <span class="mark" aria-hidden="true"></span>
       <span class="grow">
         <span class="words" :lang="langOf(words)">{{ say(words) }}</span>
-        <span v-if="marked(index)" class="told">{{ say(T.chosen) }}</span>
+        <span v-if="index === picked" class="told">{{ say(T.chosen) }}</span>
         <span v-for="({ name, value }, line) in facts" :key="line" class="meaning">
           <span :lang="langOf(name)">{{ say(name) }}</span> <b :lang="langOf(value)">{{ say(value) }}</b>
         </span>

@@ -8,6 +8,7 @@ const typed = reactive({ code: '', lastFour: '' });
 <script setup lang="ts">
 /** Owners far away: the serial that came by message, then a code and the last four characters of the ID number. Loaded when it is needed. */
 import { nextTick, onBeforeUnmount, ref } from 'vue';
+import CodeField from '../../base/identity/CodeField.vue';
 import { say } from '../../base/lang.ts';
 import OutageNote from '../../base/parts/OutageNote.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
@@ -15,7 +16,6 @@ import { APART } from '../kept.ts';
 import { beginAnew, open, remote, sendCode } from '../remote.ts';
 import { groupedSerial, readSerial } from '../serial.ts';
 import { W } from './remote-words.ts';
-import BoxesField from './BoxesField.vue';
 import { guarding } from './guarding.ts';
 import ProblemPart from './ProblemPart.vue';
 import SentPart from './SentPart.vue';
@@ -34,8 +34,8 @@ const { problem, busy, guarded } = guarding(({ code: why }) => {
 });
 /** Seconds. */
 const wait = ref(0);
-const field = ref<InstanceType<typeof BoxesField>>();
-const four = ref<InstanceType<typeof BoxesField>>();
+const field = ref<InstanceType<typeof CodeField>>();
+const four = ref<InstanceType<typeof CodeField>>();
 
 const send = (): Promise<void> =>
   guarded(async () => {
@@ -87,16 +87,15 @@ onBeforeUnmount(() => clearInterval(ticking));
   <form v-else novalidate @submit.prevent="submit">
     <SentPart :phone="remote.phone" :wait="wait - APART" />
     <p class="soft">{{ say(W.serial) }} <span class="keep">{{ groupedSerial(remote.serial) }}</span></p>
-    <label for="code">{{ say(W.code) }}</label>
-    <BoxesField id="code" ref="field" :long="6" code :typed="typed.code" @typed="typed.code = $event" />
-    <label for="last-four">{{ say(W.lastFour) }}</label>
-    <BoxesField id="last-four" ref="four" :long="4" :code="false" :typed="typed.lastFour" @typed="typed.lastFour = $event" />
+    <CodeField ref="field" v-model="typed.code" input-id="code" :label="say(W.code)" />
+    <CodeField ref="four" v-model="typed.lastFour" input-id="last-four" :label="say(W.lastFour)" is-id-number />
     <p class="soft">{{ say(W.why) }}</p>
     <div class="foot"><button type="submit" class="button main" :disabled="busy || typed.code.length < 6 || typed.lastFour.length < 4">{{ say(W.open) }}</button></div>
     <p v-if="wait > 0" class="soft">{{ say(W.resendIn(wait)) }}</p>
     <button v-else type="button" class="button" :disabled="busy" @click="send">{{ say(W.resend) }}</button>
     <button type="button" class="quiet" @click="another">{{ say(W.other) }}</button>
     <p>{{ say(W.notGot) }}</p>
+    <a class="button" href="/#estates">{{ say(W.findEstate) }}</a>
     <PrivacyNote />
   </form>
 </template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Everything chosen, in the words of the ballot. It is sealed meanwhile: its fingerprint stands here before anybody casts or checks. */
-import { CircleAlert } from 'lucide';
-import { computed } from 'vue';
+import { ChevronDown, CircleAlert } from 'lucide';
+import { computed, onBeforeUnmount, onMounted, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { lang, langOf, say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
@@ -12,6 +12,7 @@ import { correct } from '../choosing.ts';
 import { findShare } from '../shares.ts';
 import { castBallot, check, fillInAgain, state } from '../voting.ts';
 import { W } from '../words.ts';
+import { T } from './item-words.ts';
 import TitleLine from './TitleLine.vue';
 
 const rule = computed(() => W.final[(state.session?.revote ?? 'no') as keyof typeof W.final] ?? W.final.no);
@@ -29,6 +30,32 @@ function shareOf(ask: Ask, index: number): Said[] {
   const share = findShare(state.session?.shares, ask, ask.kind === 'choice' && Array.isArray(choice) ? choice.indexOf(true) : undefined);
   return share === undefined ? [] : [money(share)];
 }
+
+const foot = ref<HTMLElement>();
+/** How many answers lie behind the foot or below it. The button that casts is always in sight, so the foot has to say so. */
+const below = ref(0);
+const findBelow = (): Element[] => {
+  const edge = foot.value?.getBoundingClientRect().top ?? Infinity;
+  return [...document.querySelectorAll('.answerof')].filter((answer) => (answer.querySelector('ul')?.getBoundingClientRect().bottom ?? 0) > edge + 1);
+};
+const countBelow = (): void => void (below.value = findBelow().length);
+function showMore(): void {
+  const top = findBelow()[0]?.getBoundingClientRect().top ?? 0;
+  // One answer can be higher than the screen.
+  scrollBy(0, top > 1 ? top : innerHeight / 2);
+}
+// 大字 and the language move the answers too, not only scrolling.
+const resizing = new ResizeObserver(() => requestAnimationFrame(countBelow));
+onMounted(() => {
+  resizing.observe(document.body);
+  addEventListener('scroll', countBelow);
+  addEventListener('resize', countBelow);
+});
+onBeforeUnmount(() => {
+  resizing.disconnect();
+  removeEventListener('scroll', countBelow);
+  removeEventListener('resize', countBelow);
+});
 </script>
 
 <template>
@@ -45,11 +72,13 @@ function shareOf(ask: Ask, index: number): Said[] {
     <p v-if="unused(index) > 0" class="small is-warn last">{{ lang === 'zh' ? `还可以再选 ${unused(index)} 人` : `You may choose ${unused(index)} more` }}</p>
     <button type="button" class="quiet" @click="correct(index)">{{ say(W.change) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ ask.title }}</span></button>
   </section>
-  <p v-if="!state.signed" class="soft small sealed" role="status">
+  <p v-if="!state.signed" class="soft small sealed">{{ say(T.checkHint) }}</p>
+  <p v-if="!state.signed" class="soft small last" role="status">
     <template v-if="ready">{{ say(W.sealed) }}<br /><code>{{ fingerprint(state.hash) }}</code></template>
     <template v-else><span class="wheel" aria-hidden="true"></span> {{ say(W.sealing) }}</template>
   </p>
-  <div class="foot">
+  <div ref="foot" class="foot">
+    <button v-if="below > 0" type="button" class="quiet more" @click="showMore">{{ say(T.moreBelow(below)) }}<AppIcon :icon="ChevronDown" /></button>
     <p class="count centre small">{{ say(rule) }}</p>
     <button type="button" class="button main" :disabled="!ready" @click="castBallot">{{ say(W.cast) }}</button>
   </div>

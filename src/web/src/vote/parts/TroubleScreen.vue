@@ -30,6 +30,8 @@ const opens = computed(() => (trouble.value.code === 'not_open_yet' ? Date.parse
 const minutes = computed(() => (trouble.value.retry ? Math.ceil((trouble.value.refused?.wait ?? 0) / 60) : 0));
 /** A voter with a ballot in the log may deny it, also when no other is taken any more. */
 const denial = computed(() => words.value.denial === true || (trouble.value.code === 'voting_ended' && state.session?.counts !== undefined));
+/** The service said at once that it is too late, so it also said whether a ballot has come. */
+const hasNoBallot = computed(() => trouble.value.code === 'voting_ended' && state.session?.hindrance === 'voting_ended' && !state.session.counts);
 const bad = computed(() => ['differs', 'receipt_false'].includes(trouble.value.code));
 /** Otherwise the foot leads to the public page. */
 const hasOwnWay = computed(() => Boolean(trouble.value.retry ?? trouble.value.evidence));
@@ -51,20 +53,23 @@ async function retry(): Promise<void> {
     <p v-if="more">{{ more }}</p>
     <p v-if="opens > 0 && !isLapsed">{{ say(W.opensAt) }}<span class="time">{{ timeSaid(opens) }}</span></p>
     <p v-if="denial && state.session?.counts">{{ say(state.session.counts.on_paper ? W.countsOnPaper : W.countsAlready) }}<span class="time">{{ timeSaid(Date.parse(state.session.counts.at)) }}</span></p>
+    <p v-if="hasNoBallot"><b>{{ say(W.noBallot) }}</b></p>
     <TrackerPart v-if="denial" :tracker="state.session?.counts?.tracker" />
     <p class="last">{{ say(words.what) }}</p>
   </div>
+  <p v-if="hasNoBallot">{{ say(W.noBallotHint) }}</p>
   <p>{{ say(words.next) }}</p>
   <p v-if="minutes > 1">{{ say(W.soon) }} {{ minutes }} {{ say(W.minutes) }}</p>
   <TrackerPart v-if="trouble.evidence" class="panel" :tracker="trouble.evidence.tracker" />
-  <div v-if="hasOwnWay || poll" class="foot">
+  <div v-if="hasOwnWay || poll" class="foot" :class="{ pair: denial }">
+    <button v-if="denial" type="button" class="button danger" @click="state.aside = 'denial'">{{ say(W.denial) }}</button>
     <button v-if="trouble.retry" type="button" class="button main" :disabled="trying" @click="retry">{{ say(W.again) }}</button>
     <button v-else-if="trouble.evidence" type="button" class="button main" @click="saveReceipt(trouble.evidence)">{{ say(W.file) }}</button>
     <a v-else class="button" :href="`/p/${poll}`">{{ say(W.publicPage) }}</a>
   </div>
-  <button v-if="denial" type="button" class="button danger" @click="state.aside = 'denial'">{{ say(W.denial) }}</button>
   <a v-if="poll && ['no_slip', 'slip_void'].includes(trouble.code)" class="button" :href="`/p/${poll}#/request`">{{ say(W.newSlip) }}</a>
   <a v-if="poll && hasOwnWay" class="button" :href="`/p/${poll}`">{{ say(W.publicPage) }}</a>
+  <a v-if="state.poll && !hasOwnWay" class="quiet" :href="`/e/${state.poll.community}`">{{ say(W.estatePage) }}</a>
   <HelperPart v-if="words.helper" :contact="state.poll?.contact" />
   <p v-if="number" class="soft small">{{ say(W.number) }}{{ number }}</p>
 </template>

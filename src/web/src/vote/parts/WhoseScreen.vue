@@ -62,10 +62,12 @@ const isWeChat = /MicroMessenger/.test(navigator.userAgent);
     <p>{{ say(counts.on_paper ? W.countsOnPaper : W.countsAlready) }}<span class="time">{{ timeSaid(Date.parse(counts.at)) }}</span></p>
     <TrackerPart :tracker="counts.tracker" />
     <p>{{ say(rule) }}</p>
-    <button type="button" class="button danger" @click="state.aside = 'denial'">{{ say(W.denial) }}</button>
   </div>
   <p v-if="state.resumed" role="status">{{ say(W.resumed) }}</p>
-  <div class="foot"><button type="button" class="button main" @click="startBallot">{{ say(state.resumed ? W.goOn : W.begin) }}</button></div>
+  <div class="foot" :class="{ pair: counts }">
+    <button v-if="counts" type="button" class="button danger" @click="state.aside = 'denial'">{{ say(W.denial) }}</button>
+    <button type="button" class="button main" @click="startBallot">{{ say(state.resumed ? W.goOn : W.begin) }}</button>
+  </div>
   <button v-if="state.resumed" type="button" class="button" @click="clearChoices">{{ say(W.clear) }}</button>
   <RestorePart />
   <p v-if="isWeChat" class="soft small">{{ say(W.forwardNot) }}</p>
