@@ -121,7 +121,7 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
   const [owner, board] = [new Reader(browser, program.url + estate.page), `/api/v1/public/communities/${estate.community}/board`];
   const sheet = new TextDecoder().decode(await program.bytes(`${board}/${corrected}/print`));
   await owner.visit(/#\/board\/[^"]+\?note=[\w-]+/.exec(sheet)?.[0] ?? '', USUAL_PHONE, async (phone) => {
-    await phone.getByText('和纸上的防改码对得上').waitFor();
+    await phone.getByText('和纸上的二维码对得上').waitFor();
     await shoot(phone, 'board-notice-matches');
     const scanned = phone.url();
     await phone.getByRole('link', { name: '返回' }).click();
@@ -143,7 +143,7 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
     await phone.getByText('公告栏和您上次看到的对不上').waitFor();
     await shoot(phone, 'board-rewritten');
     await phone.goto(scanned);
-    await phone.getByText('和纸上的防改码对不上').waitFor();
+    await phone.getByText('和纸上的二维码对不上').waitFor();
     await shoot(phone, 'board-notice-differs');
   });
 

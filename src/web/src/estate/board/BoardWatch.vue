@@ -40,7 +40,7 @@ const WARNINGS: Record<Exclude<Outcome, 'included'>, { verdict: Said; advice: Sa
   fork: {
     verdict: said('公告栏和您上次看到的对不上。', 'The board does not match what you saw last time.'),
     advice: said(
-      '以前的公告被改过或删掉了。请保存上次的防改码，连同这一页的截图交给居委会。',
+      '以前的公告被改过或删掉了。请保存上次的防改码（能证明公告栏原样的小文件），连同这一页的截图交给居委会。',
       'An earlier entry was changed or deleted. Save the earlier checkpoint, and give it to the residents’ committee with a picture of this page.',
     ),
   },
@@ -54,7 +54,7 @@ const WARNINGS: Record<Exclude<Outcome, 'included'>, { verdict: Said; advice: Sa
   unsigned: {
     verdict: said('小区印记和您上次来的时候不一样。', 'The estate’s fingerprint is not that of your last visit.'),
     advice: said(
-      '以前的公告和回执没法再核对了。请保存上次的防改码，告诉居委会。',
+      '以前的公告和回执没法再核对了。请保存上次的防改码（能证明公告栏原样的小文件），告诉居委会。',
       'Earlier notices and receipts can no longer be checked. Save the earlier checkpoint, and tell the residents’ committee.',
     ),
   },

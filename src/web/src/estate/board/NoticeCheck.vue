@@ -22,7 +22,7 @@ const outcomeQuery = ask(async (): Promise<Finding> => {
 const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> = {
   included: {
     tone: 'good',
-    verdict: said('✓ 和纸上的防改码对得上。', '✓ This matches the printed checkpoint.'),
+    verdict: said('✓ 和纸上的二维码对得上。', '✓ This matches the printed QR code.'),
     advice: said(
       '这份公告印出来以后没有改过，更早的公告也没有少。纸上的字应当和下面的一样。',
       'This entry was not changed after the printing, and no earlier one is missing. The paper should read like the text below.',
@@ -30,12 +30,12 @@ const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> =
   },
   takenDown: {
     tone: 'warn',
-    verdict: said('纸上的防改码是真的，但这份公告已经撤下。', 'The printed checkpoint is genuine, but this entry was taken down.'),
+    verdict: said('纸上的二维码是真的，但这份公告已经撤下。', 'The printed QR code is genuine, but this entry was taken down.'),
     advice: said('下面留着的字和数字没法核对，请以纸上的为准。', 'What remains below cannot be checked: go by the paper.'),
   },
   lost: {
     tone: 'warn',
-    verdict: said('纸上的防改码在服务器恢复备份时丢了。', 'The printed checkpoint was lost when the server was restored from a backup.'),
+    verdict: said('纸上二维码对应的记录，在服务器恢复备份时丢了。', 'What the printed QR code refers to was lost when the server was restored from a backup.'),
     advice: said(
       '这次恢复是系统自己声明的，不表示有人改过公告。请留着这张纸；公告不见了的，请业委会重新发布。',
       'The service declared the restore itself; it does not mean that somebody changed an entry. Keep the paper. If the entry is gone, ask the committee to post it again.',
@@ -43,7 +43,7 @@ const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> =
   },
   fork: {
     tone: 'bad',
-    verdict: said('✗ 和纸上的防改码对不上。', '✗ This does not match the printed checkpoint.'),
+    verdict: said('✗ 和纸上的二维码对不上。', '✗ This does not match the printed QR code.'),
     advice: said(
       '这份公告或者更早的公告，印出来以后被改过或删掉了。请把这张纸连二维码拍下来，告诉居委会。',
       'This entry or an earlier one was changed or deleted after the printing. Photograph the paper with its QR code, and tell the residents’ committee.',
@@ -51,7 +51,7 @@ const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> =
   },
   unsigned: {
     tone: 'bad',
-    verdict: said('✗ 纸上的防改码不是本小区为这份公告签的。', '✗ The estate did not sign the printed checkpoint for this entry.'),
+    verdict: said('✗ 纸上的二维码不是本小区为这份公告签的。', '✗ The estate did not sign the printed QR code for this entry.'),
     advice: said(
       '请再扫一次。还是这样，请把这张纸拍下来，告诉居委会。',
       'Scan it again. If it stays so, photograph the paper and tell the residents’ committee.',
