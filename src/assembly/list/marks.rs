@@ -23,6 +23,8 @@ pub(crate) enum LineMark {
     EnteredLate,
     /// A petition's initiator entered it again, after a changed number had withdrawn it.
     EnteredAgain,
+    /// It came from a browser that remembers the owner, without a new code.
+    Remembered,
 }
 
 impl LineMark {
@@ -35,6 +37,7 @@ impl LineMark {
             Self::ReplacesEnteredLine => "改过登记",
             Self::EnteredLate => "截止后补录",
             Self::EnteredAgain => "撤回后重新登记",
+            Self::Remembered => "未另收验证码",
         }
     }
 }

@@ -100,7 +100,7 @@ fn to_leaf(row: &LineRow, content: LineContent, salt: String, evidence: Option<&
         recorded_at: row.recorded_at,
         entered_by: row.entered_by.clone(),
         corrects,
-        sender: sender.map(|Sender { holder, name, phone, is_number_changed }| LineSender {
+        sender: sender.map(|Sender { holder, name, phone, is_number_changed, is_remembered: _ }| LineSender {
             holder,
             name,
             phone,

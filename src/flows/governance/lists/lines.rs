@@ -62,6 +62,9 @@ pub(crate) struct Sender {
     pub(super) phone: String,
     /// Whether the number could not have answered for these flats when the list was published.
     pub(super) is_number_changed: bool,
+    /// Whether the browser remembered the owner, who entered no code for this line.
+    #[serde(default)]
+    pub(super) is_remembered: bool,
 }
 
 /// What was typed for a line of a petition, and how far it can be trusted.
@@ -389,6 +392,9 @@ pub(super) fn rank_lines(list: &NamedList, electorate: &Electorate, opened: Vec<
             marks.retain(|mark| matches!(mark, LineMark::ChangedNumber | LineMark::EnteredLate));
         }
         marks.extend(line.content.list_petition_marks());
+        if line.content.sender.as_ref().is_some_and(|sender| sender.is_remembered) {
+            marks.push(LineMark::Remembered);
+        }
         (line.status, line.marks) = (status, marks);
     }
     lines

@@ -9,8 +9,8 @@ use crate::flows::governance::lists::comments::{self, Comment};
 use crate::flows::governance::lists::lines::{self, Evidence, NewLine, RankedLine, Response, Sender};
 use crate::flows::governance::lists::receipts::{self, IssuedReceipt};
 use crate::flows::governance::lists::voters::{Electorate, ListVoter};
-use crate::flows::governance::lists::{self, NamedList};
-use crate::flows::owners::pass::Owner;
+use crate::flows::governance::lists::{self, NamedList, shares};
+use crate::flows::owners::pass::{self, Owner};
 use crate::flows::owners::rolls::lookup::Wanted;
 use crate::flows::owners::{phone_changes, rolls};
 use crate::flows::{Context, Error, Refusal, Result};
@@ -26,6 +26,17 @@ pub(crate) struct Participation {
     pub(crate) receipts: Vec<IssuedReceipt>,
     /// Whether the owner was a voter at the publication, and was taken off the roll before the deadline.
     pub(crate) is_left_out: bool,
+    /// What the voter's flats pay of a signed vote's cost, in fen.
+    pub(crate) share: Option<u64>,
+}
+
+/// A signed vote is given and read only with a fresh code. For other lists a remembered browser is enough.
+pub(crate) fn authenticate(ctx: &mut Context<'_>, list: &NamedList, secret: &str) -> Result<Owner> {
+    let community = &list.row.community_id;
+    match list.row.purpose {
+        Purpose::Opinion | Purpose::Comments => pass::authenticate_remembered(ctx, community, secret),
+        Purpose::SignedVote | Purpose::Petition => pass::authenticate(ctx, community, secret),
+    }
 }
 
 pub(crate) fn load_participation(ctx: &mut Context<'_>, list: &NamedList, owner: &Owner) -> Result<Participation> {
@@ -35,7 +46,9 @@ pub(crate) fn load_participation(ctx: &mut Context<'_>, list: &NamedList, owner:
         return build_participation(ctx, list, &electorate, owner);
     }
     match electorate.look_up_published(ctx, list, wanted) {
-        Ok(Some(published)) => Ok(Participation { is_left_out: true, ..build_participation(ctx, list, &published, owner)? }),
+        Ok(Some(published)) => {
+            Ok(Participation { is_left_out: true, share: None, ..build_participation(ctx, list, &published, owner)? })
+        }
         Ok(None) | Err(Error::Refused(Refusal::Erased)) => Err(Refusal::NotOnList.into()),
         Err(error) => Err(error),
     }
@@ -87,7 +100,8 @@ fn identify_sender(
         || owner.phone_lender.as_deref().map_or(Ok(false), |lender| has_new_number(ctx, list, lender))?
         || !(is_same_roll || held_at_publication(ctx, list, voter, owner, &number)?);
     let phone = ctx.vault.keyed_digest("list_phone", &[list.row.id.as_str(), number.as_str()]);
-    Ok(Sender { holder: owner.holder.clone(), name: owner.name.as_str().to_owned(), phone, is_number_changed })
+    let (holder, name) = (owner.holder.clone(), owner.name.as_str().to_owned());
+    Ok(Sender { holder, name, phone, is_number_changed, is_remembered: owner.is_remembered })
 }
 
 /// A number that the right holder had shortly before the publication is not new. Otherwise the staff could put in their own number
@@ -134,5 +148,6 @@ fn build_participation(ctx: &mut Context<'_>, list: &NamedList, electorate: &Ele
     };
     let receipts = receipts::issue_receipts(ctx, list, &own_lines, &is_shown)?;
     let last_line = own_lines.into_iter().find(RankedLine::is_latest).filter(|_| list.row.purpose != Purpose::Comments);
-    Ok(Participation { units: voter.units.clone(), area: voter.area, last: last_line, comments, receipts, is_left_out: false })
+    let (units, share) = (voter.units.clone(), shares::find_share_of(ctx, list, &voter.units)?);
+    Ok(Participation { units, area: voter.area, last: last_line, comments, receipts, is_left_out: false, share })
 }

@@ -80,6 +80,17 @@ fn load_payers(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Payer>> {
     Ok(ctx.vault.open_json(StorageLocation(PAYERS_COLUMN, &list.row.id), &sealed_payers)?)
 }
 
+/// What these flats pay together, in fen. `None` if no shares are published, or if the payers were erased.
+pub(super) fn find_share_of(ctx: &mut Context<'_>, list: &NamedList, units: &[UnitAddress]) -> Result<Option<u64>> {
+    if list.row.purpose != Purpose::SignedVote {
+        return Ok(None);
+    }
+    let Some(summary) = find_summary(ctx, list)? else { return Ok(None) };
+    let payers = load_payers(ctx, list)?;
+    let shares = payers.iter().zip(split(summary.amount, &payers)).filter(|(payer, _)| units.contains(&payer.unit));
+    Ok((!payers.is_empty()).then(|| shares.map(|(_, share)| share).fold(0, u64::saturating_add)))
+}
+
 /// The floor of each home and shop. The number of a parking space or a storage room says nothing about a floor.
 fn load_floors(ctx: &mut Context<'_>, list: &NamedList, electorate: &Electorate) -> Result<HashMap<UnitAddress, u16>> {
     let Some(version) = &electorate.roll_id else { return Ok(HashMap::new()) };

@@ -259,7 +259,7 @@ itOn('SQLite', 'a survey is begun from 今天 and edited, a draft gets its answe
   const survey = await publish(page, estate, 'survey');
   expect(survey.list.questions.map(({ options }) => options.join())).toEqual(['满意,一般,不满意', '赞成,不赞成,无所谓']);
   const phone = track(await open(browser, program, survey.link.slice(program.url.length)));
-  await phone.getByRole('heading', { name: '要问的' }).waitFor();
+  await phone.getByLabel('不满意').waitFor();
   expect(await readText(phone.locator('main'))).toContain(survey.preview);
   await press(page, '录入纸质签名表');
   await enterPaper(page, '5-1-101', async () => {

@@ -5,7 +5,8 @@ import { open, type Clerk } from './desk.ts';
 import { enterStair, openDoor, PHONE, takePhone, tap, waitUntilKept, waitUntilSent } from './doors.ts';
 import { itOn, itOnBothEngines } from './engines.ts';
 import { Estate, OWNERS } from './estate.ts';
-import { answerAtDoor, askForCode, proveOwner, publishList, signAtDoor } from './lists.ts';
+import { askForCode, findCodeField, proveOwner } from './identity.ts';
+import { answerAtDoor, publishList, signAtDoor } from './lists.ts';
 import { makeOld } from './oldest.ts';
 import type { Program } from './program.ts';
 import { inSight } from './sight.ts';
@@ -37,18 +38,28 @@ function track(clerk: Clerk): Page {
 }
 
 async function scanPoster(program: Program, estate: Estate): Promise<Page> {
-  const context = await browser.newContext({ ...PHONE, viewport: { width: 390, height: 844 } });
+  const context = await browser.newContext({ ...PHONE, viewport: { width: 360, height: 640 } });
   await makeOld(context);
   return track(await open(browser, program, estate.page, context));
 }
 
-/** Every screen of a list says that it is not secret, in full or, after the first, in a line. And it suits old eyes. */
+/** The screen suits old eyes. Wherever something is entered, it says that this is not secret. */
 async function look(page: Page, name: string): Promise<void> {
-  const readers = page.url().endsWith('/own') ? '工作人员、街道社区可见' : '筹备组的工作人员和街道、社区的监督人员能看到';
-  await page.getByText(`记名，不保密。 ${readers}`).waitFor();
+  if ((await page.locator('.question, textarea').count()) > 0) await page.getByText(/不保密/).waitFor();
   await shoot(page, `list-${name}`);
   expect([await axeViolations(page), await tooSmall(page)], name).toEqual([[], []]);
 }
+
+/** In both sizes of type, the main button is in sight and nothing scrolls sideways. */
+async function lookTwice(page: Page, name: string): Promise<void> {
+  for (const size of ['large', 'usual']) {
+    await page.getByRole('button', { name: '大字' }).click();
+    await look(page, `${name}-${size}`);
+    expect([await inSight(page.locator('.button.main')), await page.evaluate(() => document.documentElement.scrollWidth)], name).toEqual([1, 360]);
+  }
+}
+
+const TO_IDENTITY = '下一步：确认是您本人';
 
 const follow = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('link', { name }).first().click();
 const readTexts = async (page: Page, selector: string): Promise<string[]> =>
@@ -96,47 +107,45 @@ itOnBothEngines('a survey at the doors before the first meeting', async (program
   // Meanwhile the owner of 102 answers otherwise by phone. That is the later word, though the door's arrives last.
   await program.wait(120);
   const phone = await scanPoster(program, estate);
-  await phone.getByRole('heading', { name: '正在征集' }).waitFor();
-  await shoot(phone, 'list-home');
   await follow(phone, SURVEY.title);
-  await phone.getByText('不是表决，不产生决定').waitFor();
+  await phone.getByLabel('路灯').check();
   await look(phone, 'open');
-  expect(await phone.locator('main').innerText()).toMatch(/面向：全小区的业主[^]*最想先解决哪件事/);
-  expect(await phone.getByText('屋顶漏水').isVisible()).toBe(false);
-  await follow(phone, '我要回答');
+  expect(await phone.locator('main').innerText()).toMatch(/不是表决，不产生决定[^]*最想先解决哪件事[^]*屋顶漏水[^]*面向：全小区的业主/);
+  await tap(phone, TO_IDENTITY);
+  await phone.getByLabel('业主姓名').waitFor();
   await look(phone, 'who');
   const owner = estate.findOwner('3', '102');
   await askForCode(phone, { ...owner, name: '路人甲' });
-  await phone.getByText('收不到验证码？').click();
-  await phone.getByText('可以请工作人员上门，或者填纸质表').waitFor();
+  await phone.getByRole('link', { name: '用纸质' }).waitFor();
   await look(phone, 'no-code');
-  const toStranger = await phone.getByRole('status').innerText();
-  await tap(phone, '上一步');
+  const readCodeScreen = async (): Promise<string> => (await phone.innerText('main')).replace(/\d+ 秒/, '');
+  const toStranger = await readCodeScreen();
+  await tap(phone, '修改');
   await askForCode(phone, owner);
-  expect(await phone.getByRole('status').innerText()).toBe(toStranger.replace('路人甲', owner.name));
+  await expect.poll(readCodeScreen).toBe(toStranger.replace('路人甲', owner.name));
   // Reading the message costs the page.
   await phone.reload();
-  await phone.getByLabel('短信里的六位数字').fill(await program.code(owner.phone));
+  await findCodeField(phone).fill(await program.code(owner.phone));
   expect(await program.codes(owner.phone)).toBe(1);
   await tap(phone, '下一步');
-  await phone.getByLabel('路灯').check();
-  await tap(phone, '提交回答');
+  const send = `以${owner.name}的名义提交`;
+  await tap(phone, send);
   await phone.getByRole('alert').getByText('第 2 题还没有选').waitFor();
   expect(await inSight(phone.getByLabel('不愿意'))).toBe(1);
   await look(phone, 'answer');
-  await tap(phone, '提交回答');
+  await tap(phone, send);
   await phone.getByText('已记下您的回答').waitFor();
   await phone.getByText('调查可能提前结束').waitFor();
   await tap(phone, '撤回');
   await look(phone, 'withdraw');
-  await tap(phone, '确定撤回');
+  await tap(phone, `以${owner.name}的名义撤回`);
   await phone.getByText('已撤回').waitFor();
   await phone.getByLabel('路灯').check();
   await phone.getByLabel('不愿意').check();
-  await tap(phone, '提交回答');
+  await tap(phone, send);
   await tap(phone, '修改');
   await phone.getByLabel('屋顶漏水').check();
-  await tap(phone, '提交回答');
+  await tap(phone, send);
   await phone.getByText('已记下您的回答').waitFor();
   expect(await readTexts(phone, '.card b')).toEqual(['屋顶漏水 · 路灯', '不愿意']);
   await look(phone, 'answered');
@@ -148,7 +157,7 @@ itOnBothEngines('a survey at the doors before the first meeting', async (program
   expect(items.filter(({ way, signature }) => way === 'door' && signature).length).toBe(6);
 
   await estate.chair.change('POST', `${list}/close`, {});
-  await follow(phone, '完成');
+  await follow(phone, '看原文和进展');
   await phone.locator('.totals').first().waitFor();
   expect(await readTexts(phone, '.share-row')).toEqual([
     '停车 1 人 3.3% 58.10 ㎡ 2.4%',
@@ -185,16 +194,16 @@ itOn('SQLite', 'a comment outlives its pass, and is answered at its paragraph', 
   await phone.getByLabel('您的意见').fill('五年太长，\n三年就够了。');
   await look(phone, 'comment');
   await program.wait(3601);
-  await tap(phone, '提交意见');
-  await phone.getByText('请再收一次验证码').waitFor();
+  await tap(phone, `以${owner.name}的名义提交`);
+  await phone.getByText('请再验证一次').waitFor();
   await proveOwner(phone, program, owner);
-  await tap(phone, '提交意见');
+  await tap(phone, `以${owner.name}的名义提交`);
   await phone.getByText('待答复').waitFor();
   await look(phone, 'commented');
 
   await estate.chair.signIn();
   await estate.chair.ok('POST', `${estate.path}/lists/${id}/comments/1/answer`, { body: { adopted: false, reason: '三年换届太频繁。' } });
-  await follow(phone, '完成');
+  await follow(phone, '看原文和进展');
   await phone.getByText('收到意见 1 条，已答复 1 条').waitFor();
   expect(await readTexts(phone, 'ol.cards > li')).toEqual([
     '1业主大会每年至少召开一次。',
@@ -216,50 +225,125 @@ itOn('SQLite', 'a signed vote waits for its notice, takes no owner of another bu
   });
   const phone = await scanPoster(program, estate);
   await follow(phone, title);
-  await look(phone, 'vote-notice');
   await phone.getByText('其中同意的人数和面积都到四分之三').waitFor();
-  expect(await phone.getByRole('link', { name: '我要表决' }).count()).toBe(0);
+  await look(phone, 'vote-notice');
+  expect(await phone.getByRole('radio').count()).toBe(0);
   await program.wait((Date.parse(opens_at) - (await program.now())) / 1000 + 1);
   await phone.reload();
-  await follow(phone, '我要表决');
+  await phone.getByLabel('反对').check();
+  await tap(phone, TO_IDENTITY);
   const neighbour = estate.findOwner('5', '601');
   await proveOwner(phone, program, neighbour);
   await phone.getByRole('alert').waitFor();
   await look(phone, 'vote-outside');
   await tap(phone, '换一位业主');
-  await proveOwner(phone, program, estate.findOwner('3', '101'));
+  const owner = estate.findOwner('3', '101');
+  await proveOwner(phone, program, owner);
+  // The neighbour's choice is not this owner's.
+  expect(await phone.getByLabel('反对').isChecked()).toBe(false);
   await phone.getByLabel('同意', { exact: true }).check();
   await look(phone, 'vote');
-  await tap(phone, '记名投出');
-  await phone.getByText('已记下您的表决').waitFor();
+  await tap(phone, `以${owner.name}的名义投出`);
+  await phone.getByRole('heading', { name: '已记下：同意' }).waitFor();
   await phone.getByText('每户都表决了，就可能提前结束').waitFor();
   await look(phone, 'voted');
   await follow(phone, '我有异议');
-  expect([await phone.getByLabel('您的姓名').inputValue(), await phone.getByLabel('您家的房号').inputValue()]).toEqual([OWNERS[0]?.name, '3栋1单元101']);
-  expect((await readTexts(phone, '.field > label')).slice(0, 2)).toEqual(['您的异议', '怎么联系您']);
+  await phone.getByRole('button', { name: `以${owner.name}的名义提交` }).waitFor();
   await shoot(phone, 'list-objection');
   await phone.goBack();
-  await follow(phone, '完成');
-  await follow(phone, '您已表决');
+  await follow(phone, '看原文和进展');
+  await phone.getByRole('link', { name: '您已表决' }).waitFor();
+  await phone.getByText('已记下：同意').waitFor();
 
   await estate.chair.signIn();
   await estate.chair.change('POST', `${estate.path}/lists/${id}/close`, {});
-  await follow(phone, '完成');
+  await phone.reload();
   await phone.locator('.totals .tag').getByText('通过', { exact: true }).waitFor();
   await follow(phone, '我有异议');
   await phone.getByLabel('您的异议').fill('电梯挡了对面楼的光。');
-  await phone.getByLabel('您的姓名').fill(neighbour.name);
-  await phone.getByLabel('您家的房号').fill('5-1-601');
-  await phone.getByLabel('怎么联系您').fill(neighbour.phone);
-  await tap(phone, '提交');
+  await tap(phone, `以${owner.name}的名义提交`);
   await follow(phone, '看进展');
   await follow(phone, '看异议针对的事项');
   await phone.getByRole('heading', { name: '异议 1 件，未解决' }).waitFor();
   expect(await phone.locator('.totals').innerText()).toMatch(/^结果\s+通过\s+另有异议 1 件，未解决/);
   await look(phone, 'vote-result');
   await follow(phone, '查我家的记录');
-  await phone.getByText('已记下您的表决').waitFor();
+  await phone.getByRole('heading', { name: '已记下：同意' }).waitFor();
   expect(await phone.getByRole('button', { name: /修改|撤回/ }).count()).toBe(0);
+});
+
+itOn('SQLite', 'one SMS is enough for a survey, a comment, an issue and its answer a week later; a signed vote takes one more', async (program) => {
+  const estate = await Estate.create(program);
+  const owner = estate.findOwner('3', '501');
+  const common = { convener: 'preparatory_group', days: 30 };
+  const questions = [{ text: '您希望建在哪里？', options: ['北门', '地库入口'] }];
+  await publishList(estate, { ...common, purpose: 'opinion', title: '充电棚建在哪里', questions });
+  await publishList(estate, { ...common, purpose: 'comments', title: '停车办法草案', text: '地面车位先到先停。' });
+  const lift = { purpose: 'signed_vote', subject: 'rebuilding', title: '3 栋 1 单元加装电梯', text: '装在北侧。', extent: [{ building: '3' }] };
+  const vote = await publishList(estate, { ...common, ...lift });
+  const payers = [
+    { unit: owner.unit, weight: 100 },
+    { unit: estate.findOwner('3', '601').unit, weight: 700 },
+  ];
+  await estate.chair.ok('POST', `${estate.path}/lists/${vote.id}/shares`, { body: { amount: 48_000_000, payers } });
+
+  const phone = await scanPoster(program, estate);
+  const send = `以${owner.name}的名义提交`;
+  /** WeChat keeps nothing of a visit but the cookie. */
+  const scanAgain = async (): Promise<void> => {
+    await phone.evaluate(() => [sessionStorage, localStorage].forEach((storage) => storage.clear()));
+    await phone.goto('about:blank');
+    await phone.goto(program.url + estate.page);
+  };
+  await follow(phone, '停车办法草案');
+  await follow(phone, '我要提意见');
+  await proveOwner(phone, program, owner, { remember: true });
+  await phone.getByLabel('您的意见').fill('访客车位太少。');
+  await tap(phone, send);
+  await phone.getByRole('heading', { name: '已收到您的意见' }).waitFor();
+
+  await scanAgain();
+  await phone.evaluate("window.taps = 0; addEventListener('click', (event) => (taps += event.detail), true)");
+  await follow(phone, '充电棚建在哪里');
+  await phone.getByLabel('北门').check();
+  await tap(phone, send);
+  await phone.getByRole('heading', { name: '已记下：北门' }).waitFor();
+  expect(await phone.evaluate('taps')).toBe(3);
+  await phone.getByText('这一条来自记住的手机').waitFor();
+  await follow(phone, '回我家');
+  await phone.getByText('我选了北门').waitFor();
+
+  await scanAgain();
+  await follow(phone, '报修、提问题');
+  await phone.getByLabel('什么事').fill('五楼墙角一下雨就湿一片。');
+  await phone.getByRole('checkbox').first().check();
+  await tap(phone, send);
+  await phone.getByRole('link', { name: '看进展' }).waitFor();
+  await estate.chair.change('PUT', `${estate.path}/issues/1/assignment`, { summary: '楼道渗水', party: 'property_company' });
+  await estate.chair.ok('POST', `${estate.path}/issues/1/replies`, { body: { text: '周五上门补漏。' } });
+  await program.wait(7 * 86_400);
+  await scanAgain();
+  await follow(phone, /^我家$/);
+  await phone.getByText('周五上门补漏').waitFor();
+  await phone.getByText('五楼墙角一下雨就湿一片').waitFor();
+  expect(await program.codes(owner.phone)).toBe(1);
+
+  await program.wait((Date.parse(vote.opens_at) - (await program.now())) / 1000 + 1);
+  await scanAgain();
+  await follow(phone, lift.title);
+  await phone.getByLabel('同意', { exact: true }).check();
+  await tap(phone, TO_IDENTITY);
+  await tap(phone, '发验证码');
+  await findCodeField(phone).fill(await program.code(owner.phone, 1));
+  await tap(phone, '下一步');
+  await phone.getByText('您家预计出').waitFor();
+  expect(await phone.innerText('main')).toMatch(/加装电梯，您同意吗？\s+您家预计出\s+6 万元\s+总价 48 万元[^]*同意[^]*通过的条件/);
+  expect(await inSight(phone.locator('.choice'))).toBe(3);
+  await lookTwice(phone, 'price');
+  await tap(phone, `以${owner.name}的名义投出`);
+  await phone.getByRole('link', { name: '保存回执图片' }).waitFor();
+  await lookTwice(phone, 'receipt');
+  expect(await program.codes(owner.phone)).toBe(2);
 });
 
 itOn('SQLite', 'the doors of an estate beyond the first page of an account are on the phone', async (program) => {

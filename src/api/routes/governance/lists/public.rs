@@ -17,7 +17,6 @@ use crate::assembly::list::{LineMark, Way};
 use crate::flows::governance::lists;
 use crate::flows::governance::lists::lines::{OwnerComment, RankedLine, Response};
 use crate::flows::governance::lists::own::{self, Participation};
-use crate::flows::owners::pass;
 
 /// Path parameters of an annex of a list.
 #[derive(Deserialize, utoipa::IntoParams)]
@@ -68,6 +67,9 @@ struct MyParticipation {
     receipts: Vec<ListReceipt>,
     /// Whether the owner was taken off the roll between the publication and the deadline. The response then does not count.
     left_out: bool,
+    /// What these flats pay of a signed vote's cost, in fen (0.01 yuan). Missing if no shares are saved.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    share: Option<u64>,
 }
 
 /// A voter's latest response.
@@ -98,9 +100,9 @@ impl From<RankedLine> for MyResponse {
 }
 
 impl From<Participation> for MyParticipation {
-    fn from(Participation { units, area, last, comments, receipts, is_left_out }: Participation) -> Self {
+    fn from(Participation { units, area, last, comments, receipts, is_left_out, share }: Participation) -> Self {
         let (line, comments) = (last.map(MyResponse::from), convert_all(comments));
-        Self { units: convert_all(units), area, line, comments, receipts: convert_all(receipts), left_out: is_left_out }
+        Self { units: convert_all(units), area, line, comments, receipts: convert_all(receipts), left_out: is_left_out, share }
     }
 }
 
@@ -148,6 +150,8 @@ async fn download_list_annex(call: Call, path: PathParams<ListAnnexPath>) -> Ans
 }
 
 /// Get your own response to a list, as an owner.
+///
+/// A signed vote needs a pass from a code. Other lists also take a remembered pass.
 #[utoipa::path(get, path = "/api/v1/public/communities/{community}/lists/{list}/own",
     tag = "lists", security(()), params(ListPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
     responses((status = 200, description = "The owner's flats, latest response and comments", body = MyParticipation)))]
@@ -155,7 +159,7 @@ fn show_own_line(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     let pass = call.secret();
     call.query_anonymous(move |ctx| {
         let list = lists::load_public(ctx, &path.community, &path.list)?;
-        let owner = pass::authenticate(ctx, &path.community, &pass)?;
+        let owner = own::authenticate(ctx, &list, &pass)?;
         reply::json(200, &MyParticipation::from(own::load_participation(ctx, &list, &owner)?))
     })
 }
@@ -167,6 +171,8 @@ fn show_own_line(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
 ///
 /// If the staff gave the voter this phone number after the publication, the response is marked, and it does not replace one
 /// from another number.
+///
+/// A signed vote needs a pass from a code. Other lists also take a remembered pass, and mark the response `remembered`.
 #[utoipa::path(post, path = "/api/v1/public/communities/{community}/lists/{list}/own",
     tag = "lists", security(()), params(ListPath, ("Yepiao-Secret" = String, Header, description = "The owner's pass")),
     request_body = NewResponse, responses((status = 200, description = "The owner's flats, latest response and comments", body = MyParticipation)))]
@@ -175,12 +181,12 @@ async fn add_own_line(call: Call, path: PathParams<ListPath>, body: Body<NewResp
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let list = lists::load_public(ctx, &path.community, &path.list)?;
         let NewResponse { id, answers, choices, comment, withdraw } = body.read()?;
-        let owner = pass::authenticate(ctx, &path.community, &pass)?;
+        let owner = own::authenticate(ctx, &list, &pass)?;
         let answers = parse_answers(answers, choices)?;
         let statement = Response { answers, comment: comment.map(OwnerComment::from), is_withdrawal: withdraw };
         let participation = own::submit_response(ctx, &list, &owner, id, statement)?;
         // On PostgreSQL the number can be changed back between two statements, and the line would pass for the owner's.
-        pass::authenticate(ctx, &path.community, &pass)?;
+        own::authenticate(ctx, &list, &pass)?;
         Ok(Ok(reply::json(200, &MyParticipation::from(participation))?))
     })
     .await

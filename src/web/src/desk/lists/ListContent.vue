@@ -17,6 +17,8 @@ const previewList = computed(() => {
   const hasNoticePeriod = list.purpose === 'signed_vote';
   return (list.state === 'draft' ? { ...list, state: hasNoticePeriod ? 'published' : 'open', takes_lines: !hasNoticePeriod } : list) as PublicList;
 });
+/** A running survey is answered on its first screen. */
+const asksAtOnce = computed(() => previewList.value.takes_lines && list.purpose === 'opinion');
 const input = ref(createResponseInput(previewList.value));
 </script>
 
@@ -33,10 +35,11 @@ const input = ref(createResponseInput(previewList.value));
             ></template
           >
           <template #annexes><AnnexLinks :community="community" :annexes="list.annexes" /></template>
+          <template v-if="asksAtOnce" #answers><AnswerFields v-model="input" :list="previewList" /></template>
         </ListWording>
       </div>
     </figure>
-    <figure>
+    <figure v-if="!asksAtOnce">
       <figcaption>{{ say(T.secondScreen) }}</figcaption>
       <div><AnswerFields v-model="input" :list="previewList" /></div>
     </figure>

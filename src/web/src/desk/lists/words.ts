@@ -101,7 +101,7 @@ export const T = {
   readFirst: said('请先核对上面的日期和下面的内容。', 'First check the dates above and the text below.'),
   previewHeading: said('业主会看到的内容', 'What owners will read'),
   firstScreen: said('扫码以后先看到', 'First, after scanning the code'),
-  secondScreen: said('验证身份以后填写（在这里试填不会保存）', 'Then, after showing who they are (what you try here is not saved)'),
+  secondScreen: said('填写的时候看到（在这里试填不会保存）', 'When they respond (what you try here is not saved)'),
   content: said('全文和附件', 'Text and annexes'),
   alreadyVoting: said(
     '这些住户里，有人还有一项记名表决没有结束。如果是同一件事，请不要再发布。那一项是：',
@@ -124,10 +124,6 @@ export const T = {
     'The service tells nobody by itself. Canvassers find the list on their page.',
   ),
   rehearsalNote: said('彩排没有公开页，这个链接业主打不开。', 'A rehearsal has no public page, so owners cannot open this link.'),
-  message: said('发到业主群的话', 'The message for the owners’ group'),
-  copyMessage: said('复制，发到微信群', 'Copy for WeChat'),
-  qrCode: said('业主填写页面的二维码', 'Code of the owners’ page'),
-  openPage: said('打开业主的页面', 'Open the owners’ page'),
   printNotice: said('打印公告', 'Print the notice'),
   printResult: said('打印结果，用来张贴', 'Print the result to hang up'),
   printForm: said('打印纸质签名表', 'Print the paper form'),
@@ -344,19 +340,5 @@ export const MARK_LABELS: Readonly<Record<RecordedLine['marks'][number], Said>> 
   replaces_entered_line: said('改过登记', 'entered differently before'),
   entered_late: said('截止后补录', 'entered after the deadline'),
   entered_again: said('撤回后重新登记', 'entered again after a withdrawal'),
+  remembered: said('未另收验证码', 'remembered phone, no new code'),
 };
-
-/** Writes the message for the owners' WeChat group. It is always in Chinese, like the list. */
-export function writeMessage(list: NamedList, estate: string, link: string): string {
-  const kind = list.purpose === 'signed_vote' ? '' : T.noDecision.zh;
-  const invitation = said(
-    `请${extentLabel(list.extent).zh}业主在 ${periodLabel(list).zh} 填写。记名，不保密。${kind}`,
-    'Please answer in time. It is by name and not secret.',
-  );
-  return [
-    said(`【${estate}${PURPOSES[list.purpose].zh}】${list.title}`, `${estate}: ${list.title}`).zh,
-    list.state === 'closed' ? T.listClosed.zh : invitation.zh,
-    ...(list.phone_note && list.state !== 'closed' ? [list.phone_note.zh] : []),
-    link,
-  ].join('\n');
-}

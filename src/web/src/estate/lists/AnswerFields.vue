@@ -8,7 +8,8 @@ import type { NamedList } from './list.ts';
 import QuestionField from './QuestionField.vue';
 import { describeMajority, paragraphLabel, T } from './words.ts';
 
-defineProps<{ list: NamedList }>();
+/** `hasHeading`: the screen's heading is the list's title, which is also the question of a signed vote. */
+defineProps<{ list: NamedList; hasHeading?: boolean }>();
 const input = defineModel<ResponseInput>({ required: true });
 const id = useId();
 </script>
@@ -21,6 +22,7 @@ const id = useId();
     class="question"
     :model-value="input.choices[index] ?? ''"
     :label="list.questions.length > 1 ? `${index + 1}. ${question.text}` : question.text"
+    :is-label-hidden="hasHeading && list.purpose === 'signed_vote'"
     :question="question"
     @update:model-value="input.choices[index] = $event"
   />

@@ -1,61 +1,114 @@
 <script setup lang="ts">
-/** Shows a list's content and its result. */
-import { computed, shallowRef } from 'vue';
-import { fetchJson } from '../../base/api.ts';
+/** Shows a list's content and its result. While it runs, its questions are answered here. */
+import { computed, onMounted, shallowRef, useTemplateRef } from 'vue';
+import { Refused } from '../../base/api.ts';
 import { ask, type Schema } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
 import AnnexList from '../../base/parts/AnnexList.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
+import { W } from '../../base/words.ts';
 import { linkTo } from '../../public/place.ts';
-import { apiUrl, estateId, path } from '../estate.ts';
+import { apiUrl, estateId, type Estate } from '../estate.ts';
 import ListObjections from '../issues/ListObjections.vue';
+import RestoreNote from '../parts/RestoreNote.vue';
+import AnswerFields from './AnswerFields.vue';
+import AnswerForm from './AnswerForm.vue';
+import { createResponseInput, toResponseBody, type ResponseInput } from './answers.ts';
 import DisclosurePart from './DisclosurePart.vue';
 import DraftComments from './DraftComments.vue';
 import EvidencePart from './EvidencePart.vue';
-import { takesPhoneAnswers, type NamedList } from './list.ts';
-import ListShares from './ListShares.vue';
+import { isRunning, takesPhoneAnswers, type NamedList, type Shares } from './list.ts';
+import ListHead from './ListHead.vue';
 import ListWording from './ListWording.vue';
-import { loadOwner } from './owner.ts';
+import { findRespondent, requestMyResponse } from './own.ts';
 import TotalsPart from './TotalsPart.vue';
-import { ACTION_LABELS, T } from './words.ts';
+import { ACTION_LABELS, describeRecorded, nameQuestion, T } from './words.ts';
 
-const { list } = defineProps<{ list: NamedList }>();
+const { list } = defineProps<{ list: NamedList; shares: Shares | null; estate: Estate }>();
+const emit = defineEmits<{ outdated: [] }>();
+const input = defineModel<ResponseInput>({ required: true });
 const isCancelled = computed(() => list.state === 'cancelled');
 const objections = shallowRef<Schema<'IssueFigures'>>();
 const myResponseLink = computed(() => `${linkTo('lists', list.id)}/own`);
-/** Whether the owner has responded. It is false if this tab has no owner's pass. */
-const hasTakenPart = ask(async () => {
-  const { pass } = loadOwner();
-  if (!pass || !list.takes_lines) return false;
-  const { line, comments } = await fetchJson(path(`lists/${list.id}/own`), { headers: { 'Yepiao-Secret': pass }, fresh: true });
-  return line ? !line.withdrawn : comments.length > 0;
+
+/** If this fails, for example for an owner of another building, the screen behind the button says why. */
+const mine = ask(async () => {
+  const owner = list.takes_lines ? await findRespondent(list) : undefined;
+  return owner && { name: owner.name, response: await requestMyResponse(list) };
 });
+const response = computed(() => mine.value?.response);
+const line = computed(() => (response.value?.line?.withdrawn ? undefined : response.value?.line));
+const hasTakenPart = computed(() => Boolean(line.value ?? response.value?.comments.length));
+const asksHere = computed(() => takesPhoneAnswers(list) && list.purpose !== 'comments' && !hasTakenPart.value);
+const name = computed(() => (response.value?.left_out ? undefined : mine.value?.name));
+
+const form = useForm();
+const formProps = computed(() => ({ list, input: input.value, form, name: name.value, onSend: send }));
+
+/** Sends the answer if it is known who acts. Either way the owner's own screen follows. */
+function send(): Promise<void> {
+  return form.send(async () => {
+    try {
+      if (name.value) {
+        const content = toResponseBody(input.value);
+        await requestMyResponse(list, { ...content, id: form.key(content)['Idempotency-Key'] });
+        Object.assign(input.value, createResponseInput(list));
+      }
+    } catch (reason) {
+      if (reason instanceof Refused && reason.code === 'list_ended') emit('outdated');
+      // The identity step follows, and the answer is still there afterwards.
+      if (!(reason instanceof Refused && (reason.status === 401 || reason.code === 'owner_code_needed'))) throw reason;
+    }
+    location.assign(myResponseLink.value);
+  });
+}
+
+// The page has looked for a heading before the list was loaded.
+const heading = useTemplateRef<HTMLElement>('heading');
+onMounted(() => heading.value?.focus({ preventScroll: true }));
+
+function changeOwner(): void {
+  useSession(estateId).choose();
+  void mine.again();
+}
 </script>
 
 <template>
-  <ListWording :list="list">
-    <template #result>
-      <TotalsPart v-if="list.totals && list.questions.length > 0" :list="list" :totals="list.totals" :objections="objections" />
-      <DisclosurePart :list="list" />
+  <ListHead :list="list"><h1 ref="heading" tabindex="-1" lang="zh-CN">{{ nameQuestion(list) }}</h1></ListHead>
+  <RestoreNote v-if="isRunning(list)" :estate="estate" about="list" :since="list.published_at" />
+  <p v-if="mine.waiting && takesPhoneAnswers(list)" class="soft" role="status">{{ say(W.waiting) }}</p>
+  <component :is="asksHere ? AnswerForm : 'div'" v-else v-bind="asksHere ? formProps : { class: 'task' }">
+    <p v-if="line" class="panel good"><b>{{ say(describeRecorded(list, line)) }}</b></p>
+    <ListWording :list="list" :shares="shares" :own-share="response?.share">
+      <template #result>
+        <TotalsPart v-if="list.totals && list.questions.length > 0" :list="list" :totals="list.totals" :objections="objections" />
+        <DisclosurePart :list="list" />
+      </template>
+      <template #draft><DraftComments :list="list" /></template>
+      <template #annexes><AnnexList :base="apiUrl(`lists/${list.id}/annexes`)" :annexes="list.annexes" /></template>
+      <template v-if="asksHere" #answers><AnswerFields v-model="input" :list="list" has-heading /></template>
+    </ListWording>
+    <p v-if="asksHere">
+      <button v-if="name" type="button" class="quiet" @click="changeOwner">{{ say(T.otherOwner) }}</button>
+      <a v-else class="quiet" :href="myResponseLink">{{ say(T.viewMyResponse) }}</a>
+    </p>
+    <template v-if="list.purpose === 'signed_vote' && !isCancelled">
+      <ListObjections v-model:count="objections" :community="estateId" :list="list.id" />
+      <p class="small">{{ say(T.objectionsNote) }}</p>
     </template>
-    <template #draft><DraftComments :list="list" /></template>
-    <template #annexes><AnnexList :base="apiUrl(`lists/${list.id}/annexes`)" :annexes="list.annexes" /></template>
-  </ListWording>
-  <template v-if="list.purpose === 'signed_vote' && !isCancelled">
-    <ListShares :id="list.id" />
-    <ListObjections v-model:count="objections" :community="estateId" :list="list.id" />
-    <p class="small">{{ say(T.objectionsNote) }}</p>
-  </template>
-  <p v-if="takesPhoneAnswers(list)" class="small">{{ say(T.alternativesToPhone) }}</p>
-  <EvidencePart :list="list" />
-  <FoldPart v-if="list.digest" :title="say(T.digest)">
-    <code class="digest">{{ list.digest }}</code>
-    <p class="small">{{ say(T.digestHint) }}</p>
-  </FoldPart>
-  <div v-if="takesPhoneAnswers(list)" class="foot"
-    ><a class="button" :class="{ main: !hasTakenPart.value }" :href="myResponseLink">{{
-      say(ACTION_LABELS[list.purpose][hasTakenPart.value ? 'again' : 'begin'])
-    }}</a></div
-  >
-  <a v-else-if="list.state !== 'published' && (!isCancelled || list.signed_end)" class="button" :href="myResponseLink">{{ say(T.viewMyResponse) }}</a>
+    <p v-if="takesPhoneAnswers(list)" class="small">{{ say(T.alternativesToPhone) }}</p>
+    <EvidencePart :list="list" />
+    <FoldPart v-if="list.digest" :title="say(T.digest)">
+      <code class="digest">{{ list.digest }}</code>
+      <p class="small">{{ say(T.digestHint) }}</p>
+    </FoldPart>
+    <template v-if="!takesPhoneAnswers(list)">
+      <a v-if="list.state !== 'published' && (!isCancelled || list.signed_end)" class="button" :href="myResponseLink">{{ say(T.viewMyResponse) }}</a>
+    </template>
+    <div v-else-if="!asksHere" class="foot">
+      <a class="button" :class="{ main: !hasTakenPart }" :href="myResponseLink">{{ say(hasTakenPart ? ACTION_LABELS[list.purpose].again : T.beginComment) }}</a>
+    </div>
+  </component>
 </template>

@@ -1,27 +1,29 @@
 <script setup lang="ts">
-/** `#/lists/ID` shows a list to everybody. `#/lists/ID/own` lets an owner respond to it. */
+/**
+ * `#/lists/ID` shows a list to everybody, and takes the answer to its questions. `#/lists/ID/own` asks who the owner is, and shows their response
+ * with its receipt. What was entered is kept from one to the other, and if the page reloads.
+ */
 import { fetchJson } from '../../base/api.ts';
-import { ask } from '../../base/asked.ts';
+import { ask, orNone } from '../../base/asked.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { path, type Estate } from '../estate.ts';
-import RestoreNote from '../parts/RestoreNote.vue';
-import { isRunning, toNamedList } from './list.ts';
-import ListHead from './ListHead.vue';
-import ListOverview from './ListOverview.vue';
+import { toNamedList } from './list.ts';
 import './lists.css';
 import ResponseScreen from './ResponseScreen.vue';
 
 defineOptions({ inheritAttrs: false });
 const { subpath } = defineProps<{ estate: Estate; subpath: string }>();
 const [id = '', view] = subpath.split('/');
-const listQuery = ask(async () => toNamedList(await fetchJson(path(`lists/${encodeURIComponent(id)}`), { fresh: true })));
+const listQuery = ask(async () => {
+  const list = toNamedList(await fetchJson(path(`lists/${encodeURIComponent(id)}`), { fresh: true }));
+  // Nobody is to vote before the price is on the screen.
+  const shares = list.purpose === 'signed_vote' ? await orNone(fetchJson(path(`lists/${list.id}/shares`), { fresh: true })) : null;
+  return { list, shares };
+});
 </script>
 
 <template>
-  <AskedPart v-slot="{ value: list }" :asked="listQuery">
-    <ListHead :list="list"><h1 tabindex="-1" lang="zh-CN" :class="{ 'list-title': view === 'own' }">{{ list.title }}</h1></ListHead>
-    <RestoreNote v-if="isRunning(list)" :estate="estate" about="list" :since="list.published_at" />
-    <ResponseScreen v-if="view === 'own'" :list="list" :estate-name="estate.name" @outdated="listQuery.again()" />
-    <ListOverview v-else :list="list" />
+  <AskedPart v-slot="{ value: { list, shares } }" :asked="listQuery">
+    <ResponseScreen :list="list" :shares="shares" :estate="estate" :is-own="view === 'own'" @outdated="listQuery.again()" />
   </AskedPart>
 </template>

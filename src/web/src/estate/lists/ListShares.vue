@@ -1,18 +1,17 @@
 <script setup lang="ts">
-/** Shows each floor's share of the cost in a signed vote. It is empty until the staff have saved the shares. */
+/** The price of a signed vote's project: the owner's share if that is known, the total, and each floor's share. The slot holds the plan. */
+import { ChevronDown } from 'lucide';
 import { said, type Said } from '../../audit/said.ts';
-import { fetchJson } from '../../base/api.ts';
-import { ask, orNone, type Schema } from '../../base/asked.ts';
-import { day } from '../../base/figures.ts';
+import { count, day } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import { money } from '../../base/money.ts';
-import AskedPart from '../../base/parts/AskedPart.vue';
-import { path } from '../estate.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
+import type { Shares } from './list.ts';
 
-type Shares = Schema<'PublicListShares'>;
+defineProps<{ shares: Shares; ownShare: number | undefined; isFolded: boolean }>();
 
-const { id } = defineProps<{ id: string }>();
-const sharesQuery = ask(() => orNone(fetchJson(path(`lists/${id}/shares`), { fresh: true })));
+/** `6 万元`, if that is exact with two decimals. */
+const shortMoney = (fen: number): Said => (fen >= 1_000_000 && fen % 10_000 === 0 ? said(`${fen / 1_000_000} 万元`, `${count(fen / 100)} yuan`) : money(fen));
 
 function describeFloor({ floor, least, most }: Shares['floors'][number]): Said {
   const name = floor === undefined ? said('其他房屋', 'Other flats') : said(`${floor} 楼`, `Floor ${floor}`);
@@ -20,23 +19,36 @@ function describeFloor({ floor, least, most }: Shares['floors'][number]): Said {
   return said(`${name.zh}：每户 ${money(least).zh}至 ${money(most).zh}`, `${name.en}: from ${money(least).en} to ${money(most).en} a flat`);
 }
 const T = {
+  ownAgreed: said('您家出', 'Your share'),
+  ownEstimated: said('您家预计出', 'Your estimated share'),
+  total: said('总价', 'Total cost'),
+  describeTotal: ({ zh, en }: Said): Said => said(`总价 ${zh}，`, `${en} in all. `),
+  signaturesCount: said('出资以签字为准', 'Only a signature binds you to pay.'),
+  showPlan: said('看方案和各层分摊', 'The plan, and each floor’s share'),
   agreedHeading: said('费用分摊', 'Shares of the cost'),
   estimatedHeading: said('预计分摊', 'Estimated shares'),
-  describeSum: ({ amount, saved_at: at }: Shares): Said => said(`共 ${money(amount).zh}（${day(at).zh}）`, `${money(amount).en} in all (${day(at).en})`),
   agreedNote: said('只由同意出资的住户分摊，以各户的签字为准。', 'Only those who agreed to pay share it, and their signatures count.'),
   estimateNote: said('这是估算，可能改动。出资的住户少了，每户就要多出。', 'This is an estimate and can change. If fewer flats pay, each pays more.'),
 };
 </script>
 
 <template>
-  <AskedPart v-slot="{ value: shares }" :asked="sharesQuery">
-    <section v-if="shares" class="card">
-      <h2>{{ say(shares.agreed ? T.agreedHeading : T.estimatedHeading) }}</h2>
-      <p>{{ say(T.describeSum(shares)) }}</p>
-      <ul class="lines">
-        <li v-for="share in shares.floors" :key="share.floor ?? 0">{{ say(describeFloor(share)) }}</li>
-      </ul>
-      <p class="small">{{ say(shares.agreed ? T.agreedNote : T.estimateNote) }}</p>
-    </section>
-  </AskedPart>
+  <section class="list-price">
+    <p class="amount small">
+      <span>{{ say(ownShare === undefined ? T.total : shares.agreed ? T.ownAgreed : T.ownEstimated) }}</span>
+      <strong>{{ say(shortMoney(ownShare ?? shares.amount)) }}</strong>
+    </p>
+    <p class="small soft">{{ ownShare === undefined ? '' : say(T.describeTotal(shortMoney(shares.amount))) }}{{ say(T.signaturesCount) }}</p>
+    <details :open="!isFolded">
+      <summary class="small"><span class="grow">{{ say(T.showPlan) }}</span><AppIcon :icon="ChevronDown" /></summary>
+      <div>
+        <slot />
+        <h2>{{ say(shares.agreed ? T.agreedHeading : T.estimatedHeading) }} <span class="small soft">{{ say(day(shares.saved_at)) }}</span></h2>
+        <ul>
+          <li v-for="share in shares.floors" :key="share.floor ?? 0">{{ say(describeFloor(share)) }}</li>
+        </ul>
+        <p class="small">{{ say(shares.agreed ? T.agreedNote : T.estimateNote) }}</p>
+      </div>
+    </details>
+  </section>
 </template>

@@ -1,48 +1,63 @@
 <script setup lang="ts">
-/** The text that an owner reads before responding to a list. The desk's preview uses this component too, so the two cannot differ. */
+/**
+ * What an owner reads of a list: the matter and its price, the questions, and then the rules. The desk's preview uses this component too, so the two
+ * cannot differ.
+ */
 import { computed } from 'vue';
 import { CONVENERS } from '../../base/conveners.ts';
 import { say } from '../../base/lang.ts';
-import FoldPart from '../../base/parts/FoldPart.vue';
 import RelayedTag from '../../base/parts/RelayedTag.vue';
 import TakenDownNote from '../../base/parts/TakenDownNote.vue';
 import { describeAudience } from './headline.ts';
-import type { NamedList } from './list.ts';
+import type { NamedList, Shares } from './list.ts';
+import ListShares from './ListShares.vue';
 import ReadersNote from './ReadersNote.vue';
 import './wording.css';
 import { describeMajority, listOptions, T } from './words.ts';
 
-const { list } = defineProps<{ list: NamedList }>();
-defineSlots<{ result?(): unknown /** For a list that collects comments: the paragraphs of the draft. */; draft(): unknown; annexes(): unknown }>();
+const { list } = defineProps<{ list: NamedList; shares?: Shares | null; ownShare?: number | undefined }>();
+defineSlots<{
+  result?(): unknown;
+  /** For a list that collects comments: the paragraphs of the draft. */
+  draft?(): unknown;
+  annexes(): unknown;
+  /** The fields, if the list is answered on this screen. */
+  answers?(): unknown;
+}>();
 const isUndecided = computed(() => !list.totals && list.state !== 'cancelled');
 </script>
 
 <template>
-  <p class="list-fact soft">{{ say(T.convenerPrefix) }}{{ say(CONVENERS[list.convener]) }} <RelayedTag :by="list.relayed_by" /></p>
-  <p class="list-fact soft">{{ say(describeAudience(list)) }}</p>
   <p v-if="list.state === 'cancelled'" class="panel warn"
     >{{ say(list.head_count ? T.cancelledWithCountPrefix : T.cancelledPrefix) }}<span lang="zh-CN">{{ list.cancel_reason }}</span></p
   >
-  <p v-if="list.phone_note && isUndecided" class="panel warn">{{ say(list.phone_note) }}</p>
-  <p v-if="list.state === 'published'" class="small">{{ say(T.noticePeriodNote) }}</p>
   <slot name="result" />
-  <ReadersNote :list="list" />
   <TakenDownNote :mark="list.taken_down" />
-  <slot v-if="list.purpose === 'comments'" name="draft" />
-  <p v-else-if="list.text" class="card text" lang="zh-CN">{{ list.text }}</p>
-  <slot name="annexes" />
-  <p v-if="isUndecided && list.subject" class="card">{{ say(describeMajority(list.subject)) }} {{ say(T.totalsLater) }}</p>
-  <template v-else-if="isUndecided && list.questions.length > 0">
-    <section class="card">
-      <h2>{{ say(T.questions) }}</h2>
-      <ol class="list-questions" lang="zh-CN"
-        ><li v-for="({ text, multiple }, question) in list.questions" :key="question">{{ text }}{{ multiple ? T.several.zh : '' }}</li></ol
-      >
-      <p class="small">{{ list.takes_lines ? say(T.chooseLater) : '' }} {{ say(T.totalsLater) }}</p>
-    </section>
-    <!-- The options are collapsed. Otherwise owners would tap them, although they cannot be chosen here. -->
-    <FoldPart :title="say(T.showOptions)">
-      <p v-for="({ options }, question) in list.questions" :key="question" class="small">{{ say(listOptions(question + 1, options)) }}</p>
-    </FoldPart>
+  <ListShares v-if="shares" :shares="shares" :own-share="ownShare" :is-folded="Boolean($slots['answers'])">
+    <p v-if="list.text" class="text" lang="zh-CN">{{ list.text }}</p>
+    <slot name="annexes" />
+  </ListShares>
+  <template v-else>
+    <slot v-if="list.purpose === 'comments'" name="draft" />
+    <p v-else-if="list.text" class="text" lang="zh-CN">{{ list.text }}</p>
+    <slot name="annexes" />
   </template>
+  <p v-if="list.phone_note && isUndecided" class="panel warn">{{ say(list.phone_note) }}</p>
+  <template v-if="$slots['answers']">
+    <ReadersNote :list="list" is-brief />
+    <slot name="answers" />
+  </template>
+  <template v-else>
+    <ol v-if="isUndecided && list.purpose === 'opinion'" class="card list-questions" lang="zh-CN">
+      <li v-for="({ text, multiple, options }, question) in list.questions" :key="question">
+        {{ text }}{{ multiple ? T.several.zh : '' }}<br /><span class="small soft">{{ say(listOptions(options)) }}</span>
+      </li>
+    </ol>
+    <p v-if="list.state === 'published'" class="small">{{ say(T.noticePeriodNote) }}</p>
+    <p v-if="isUndecided && list.subject" class="small">{{ say(describeMajority(list.subject)) }}</p>
+    <ReadersNote :list="list" />
+  </template>
+  <p v-if="isUndecided && list.questions.length > 0" class="small soft">{{ say(T.totalsLater) }}</p>
+  <p class="small soft">{{ say(T.convenerPrefix) }}{{ say(CONVENERS[list.convener]) }} <RelayedTag :by="list.relayed_by" /></p>
+  <p class="small soft">{{ say(describeAudience(list)) }}</p>
 </template>

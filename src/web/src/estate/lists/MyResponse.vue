@@ -1,52 +1,67 @@
 <script setup lang="ts">
 /** Lets an owner submit, view, change or withdraw their response to a list. */
 import { Check } from 'lucide';
-import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import type { Said } from '../../audit/said.ts';
-import { fetchJson, Refused } from '../../base/api.ts';
+import { computed, nextTick, ref, watch } from 'vue';
+import { Refused } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
 import { area, room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
+import { useHead } from '../../base/frame.ts';
 import { say } from '../../base/lang.ts';
+import AnnexList from '../../base/parts/AnnexList.vue';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { linkTo } from '../../public/place.ts';
-import { path } from '../estate.ts';
+import { apiUrl } from '../estate.ts';
 import { T as ISSUES } from '../issues/words.ts';
 import type { ReceiptLine } from '../receipts/receipt.ts';
 import ReceiptPart from '../receipts/ReceiptPart.vue';
 import AnswerFields from './AnswerFields.vue';
-import { validateResponseInput, createResponseInput, toResponseBody, type ResponseInput } from './answers.ts';
+import AnswerForm from './AnswerForm.vue';
+import { createResponseInput, toResponseBody, type ResponseInput } from './answers.ts';
 import CommentPart from './CommentPart.vue';
 import { PURPOSES } from './headline.ts';
+import { takesPhoneAnswers, type NamedList, type MyResponse, type Shares } from './list.ts';
+import ListWording from './ListWording.vue';
+import { requestMyResponse } from './own.ts';
 import ResponseCard from './ResponseCard.vue';
-import { takesPhoneAnswers, type NamedList, type MyResponse } from './list.ts';
-import { ACTION_LABELS, warnOfSkippedQuestion, paragraphLabel, T } from './words.ts';
+import { ACTION_LABELS, describeLastDay, describeRecorded, nameQuestion, nameWithdrawing, paragraphLabel, T } from './words.ts';
 
-const { list, estateName, pass } = defineProps<{ list: NamedList; estateName: string; pass: string }>();
-const emit = defineEmits<{ leave: [reason: 'expired' | 'other_owner'] /** The list has ended since it was loaded. */; outdated: [] }>();
+const { list, estateName, leave } = defineProps<{
+  list: NamedList;
+  shares: Shares | null;
+  estateName: string;
+  name: string;
+  /** The gate's. It is no event, because an expired pass has removed this component by the time it is called. */
+  leave: (reason: 'expired' | 'other_owner') => void;
+}>();
+const emit = defineEmits<{ /** The list has ended since it was loaded. */ outdated: [] }>();
 const input = defineModel<ResponseInput>({ required: true });
 
-async function requestMyResponse(body?: object): Promise<MyResponse> {
+async function request(body?: object): Promise<MyResponse> {
   try {
-    return await fetchJson(path(`lists/${list.id}/own`), { body, headers: { 'Yepiao-Secret': pass }, fresh: true });
+    return await requestMyResponse(list, body);
   } catch (reason) {
-    if (reason instanceof Refused && reason.status === 401) emit('leave', 'expired');
+    if (reason instanceof Refused && reason.status === 401) leave('expired');
     if (reason instanceof Refused && reason.code === 'list_ended') emit('outdated');
     throw reason;
   }
 }
 
-const myResponse = ask(() => requestMyResponse());
+const myResponse = ask(() => request());
 const line = computed(() => (myResponse.value?.line?.withdrawn ? undefined : myResponse.value?.line));
-const chosenAction = ref<'change' | 'withdraw'>();
+const takesComments = computed(() => list.purpose === 'comments');
 const hasResponded = computed(() => Boolean(line.value ?? myResponse.value?.comments.length));
+// What was entered before the identity step must not pass for recorded because the home has an earlier response.
+const hasInput = input.value.text !== '' || input.value.choices.some((choice) => choice !== '');
+const chosenAction = ref<'change' | 'withdraw' | undefined>(hasInput ? 'change' : undefined);
 const mayAnswer = computed(() => takesPhoneAnswers(list) && !myResponse.value?.left_out);
 const step = computed(() => (!mayAnswer.value ? 'read' : hasResponded.value ? (chosenAction.value ?? 'read') : 'change'));
-const takesComments = computed(() => list.purpose === 'comments');
 const mayObject = computed(() => list.purpose === 'signed_vote' && list.state !== 'cancelled');
+const isRecorded = computed(() => hasResponded.value && step.value !== 'change');
+useHead(() => (isRecorded.value ? { title: PURPOSES[list.purpose], isEnd: true } : undefined));
 
 /** Whether a line that a receipt covers says what this screen shows. */
 function isShown({ number, answers, comment, is_withdrawal }: ReceiptLine): boolean {
@@ -60,39 +75,25 @@ const receiptProps = computed(() => {
   return receipts.length > 0 ? { receipts, list: list.id, title: list.title, estateName, kind: PURPOSES[list.purpose], isShown, hasEnded } : undefined;
 });
 
-const topElement = useTemplateRef<HTMLElement>('top');
-watch([step, line], async () => {
+watch([step, () => myResponse.value], async () => {
   await nextTick();
   scrollTo(0, 0);
-  topElement.value?.focus({ preventScroll: true });
+  document.querySelector<HTMLElement>('main h1')?.focus({ preventScroll: true });
 });
 
-const { sending, problem, key, send } = useForm();
-const validationError = shallowRef<Said>();
-watch(input, () => (validationError.value = undefined), { deep: true });
+const form = useForm();
+
+function stopEditing(): void {
+  chosenAction.value = undefined;
+  Object.assign(input.value, createResponseInput(list));
+}
 
 const saveResponse = (content: object): Promise<void> =>
-  send(async () => {
+  form.send(async () => {
     // A retry sends the same id, so the service stores the response only once.
-    myResponse.value = await requestMyResponse({ ...content, id: key(content)['Idempotency-Key'] });
-    chosenAction.value = undefined;
-    Object.assign(input.value, createResponseInput(list));
+    myResponse.value = await request({ ...content, id: form.key(content)['Idempotency-Key'] });
+    stopEditing();
   });
-
-/**
- * The submit button is always visible, so the owner may not have seen a question further down. `submit` therefore scrolls once to the first unanswered
- * question, and remembers it here.
- */
-let lastSkippedIndex = -1;
-async function submit(): Promise<void> {
-  validationError.value = validateResponseInput(list, input.value);
-  if (validationError.value) return;
-  const skippedIndex = input.value.choices.indexOf('');
-  if (skippedIndex < 0 || skippedIndex === lastSkippedIndex) return saveResponse(toResponseBody(input.value));
-  lastSkippedIndex = skippedIndex;
-  validationError.value = warnOfSkippedQuestion(skippedIndex + 1);
-  document.querySelectorAll('.question')[skippedIndex]?.scrollIntoView();
-}
 
 function startEditing(): void {
   if (line.value) Object.assign(input.value, createResponseInput(list, line.value));
@@ -101,46 +102,62 @@ function startEditing(): void {
 </script>
 
 <template>
-  <div ref="top" class="row spread small" tabindex="-1">
-    <span v-if="myResponse.value"
-      ><b>{{ myResponse.value.units.map((unit) => say(room(unit))).join(' · ') }}</b>{{ ' '
-      }}<span class="soft keep">{{ say(area(myResponse.value.area)) }}</span></span
-    >
-    <button type="button" class="quiet" @click="emit('leave', 'other_owner')">{{ say(T.otherOwner) }}</button>
+  <div v-if="isRecorded" class="row list-verdict">
+    <span class="tile solid"><AppIcon :icon="Check" /></span>
+    <div class="grow">
+      <h1 tabindex="-1">{{ say(line ? describeRecorded(list, line) : ACTION_LABELS.comments.taken) }}</h1>
+      <p v-if="line && mayAnswer" class="small soft">{{ say(describeLastDay(list)) }}</p>
+    </div>
   </div>
+  <h1 v-else tabindex="-1" lang="zh-CN">{{ nameQuestion(list) }}</h1>
   <AskedPart v-slot="{ value }" :asked="myResponse">
     <p v-if="value.left_out" class="panel warn" role="status">{{ say(T.leftOut) }}</p>
     <p v-if="value.line?.withdrawn" class="panel" role="status">{{ say(T.responseWithdrawn) }} {{ value.line.way === 'phone' ? '' : say(T.enteredByStaff) }}</p>
-    <FoldPart v-if="receiptProps && step === 'change' && !hasResponded" :title="say(T.withdrawalReceipt)">
-      <ReceiptPart :key="value.receipts.length" v-bind="receiptProps" />
-    </FoldPart>
     <p v-if="value.line?.marks.includes('kept_over_changed_number')" class="panel warn" role="status">{{ say(T.changeHeldBack) }}</p>
-    <p v-if="list.phone_note && list.takes_lines" class="panel warn">{{ say(list.phone_note) }}</p>
-    <form v-if="step === 'change'" class="task" novalidate @submit.prevent="submit">
-      <AnswerFields v-model="input" :list="list" />
-      <FormProblem :problem="problem" />
-      <div class="foot" :class="{ two: hasResponded }">
-        <p v-if="validationError" class="panel bad" role="alert">{{ say(validationError) }}</p>
-        <button v-if="hasResponded" type="button" class="button" @click="chosenAction = undefined">{{ say(T.cancel) }}</button>
-        <button type="submit" class="button main" :disabled="sending">{{ say(ACTION_LABELS[list.purpose].send) }}</button>
-      </div>
-    </form>
-    <template v-else>
+    <AnswerForm
+      v-if="step === 'change'"
+      :list="list"
+      :input="input"
+      :form="form"
+      :name="name"
+      :is-change="hasResponded"
+      @send="saveResponse(toResponseBody(input))"
+      @cancel="stopEditing"
+    >
+      <p v-if="line" class="panel small">{{ say(describeRecorded(list, line)) }}<br />{{ say(T.replacesEarlier) }}</p>
+      <ListWording :list="list" :shares="shares" :own-share="value.share">
+        <template #annexes><AnnexList :base="apiUrl(`lists/${list.id}/annexes`)" :annexes="list.annexes" /></template>
+        <template #answers><AnswerFields v-model="input" :list="list" has-heading /></template>
+      </ListWording>
+      <FoldPart v-if="receiptProps && !hasResponded" :title="say(T.withdrawalReceipt)">
+        <ReceiptPart :key="value.receipts.length" v-bind="receiptProps" />
+      </FoldPart>
+      <p class="row spread small">
+        <span><b>{{ value.units.map((unit) => say(room(unit))).join(' · ') }}</b> <span class="soft keep">{{ say(area(value.area)) }}</span></span>
+        <button type="button" class="quiet" @click="leave('other_owner')">{{ say(T.otherOwner) }}</button>
+      </p>
+    </AnswerForm>
+    <div v-else class="task list-record">
+      <p v-if="line?.marks.includes('replaces_own_line')" class="panel warn">{{ say(T.ownLineReplaced) }}</p>
+      <p v-if="line && line.way !== 'phone'" class="panel small">{{ say(T.enteredByStaff) }}</p>
+      <p v-if="list.phone_note && list.takes_lines" class="panel warn">{{ say(list.phone_note) }}</p>
+      <ReceiptPart v-if="receiptProps && step === 'read'" :key="value.receipts.length" v-bind="receiptProps" :hint="T.alsoAtHome">
+        <a class="button" :href="linkTo('me')">{{ say(T.toHome) }}</a>
+      </ReceiptPart>
       <ResponseCard v-if="line" :list="list" :line="line" />
-      <section v-else-if="hasResponded" class="card" role="status">
-        <h2 class="is-good"><AppIcon :icon="Check" /> {{ say(ACTION_LABELS.comments.taken) }}</h2>
+      <section v-else-if="hasResponded" class="card">
         <template v-for="comment in value.comments" :key="comment.number">
-          <h3>{{ say(paragraphLabel(comment.paragraph)) }}</h3>
+          <h2>{{ say(paragraphLabel(comment.paragraph)) }}</h2>
           <CommentPart :comment="comment" />
         </template>
         <p class="small">{{ say(T.replyNote) }}</p>
       </section>
       <p v-else-if="!value.line" class="card">{{ say(T.noResponse) }}</p>
-      <FormProblem :problem="problem" />
+      <FormProblem :problem="form.problem.value" />
       <div v-if="step === 'withdraw'" class="foot two">
         <p class="panel warn" role="alert">{{ say(T.withdrawWarning) }}</p>
         <button type="button" class="button" @click="chosenAction = undefined">{{ say(T.cancel) }}</button>
-        <button type="button" class="button danger" :disabled="sending" @click="saveResponse({ withdraw: true })">{{ say(T.confirmWithdraw) }}</button>
+        <button type="button" class="button danger" :disabled="form.sending.value" @click="saveResponse({ withdraw: true })">{{ say(nameWithdrawing(name)) }}</button>
       </div>
       <template v-else>
         <div v-if="mayAnswer" :class="{ pair: !takesComments }">
@@ -151,11 +168,13 @@ function startEditing(): void {
           <p class="small">{{ say(T.objectionIsSeparate) }}</p>
           <a class="button" :href="`#/issues/list/${list.id}`">{{ say(ISSUES.raiseObjection) }}</a>
         </template>
-        <ReceiptPart v-if="receiptProps" :key="value.receipts.length" v-bind="receiptProps">
-          <a class="button" :href="linkTo('lists', list.id)">{{ say(T.done) }}</a>
-        </ReceiptPart>
-        <div v-else class="foot"><a class="button main" :href="linkTo('lists', list.id)">{{ say(T.done) }}</a></div>
+        <p class="row spread small">
+          <a class="quiet" :href="linkTo('lists', list.id)">{{ say(T.toList) }}</a>
+          <button type="button" class="quiet" @click="leave('other_owner')">{{ say(T.otherOwner) }}</button>
+        </p>
+        <div v-if="!receiptProps" class="foot"><a class="button main" :href="linkTo('me')">{{ say(T.toHome) }}</a></div>
       </template>
-    </template>
+    </div>
   </AskedPart>
+  <button v-if="myResponse.problem" type="button" class="button" @click="leave('other_owner')">{{ say(T.otherOwner) }}</button>
 </template>

@@ -1,17 +1,25 @@
 <script setup lang="ts">
-/** Verifies an owner by SMS code, then shows the response form. The input is kept if the page reloads or the pass expires. */
+/** Holds what an owner enters for a list, and chooses the screen. */
 import { ref } from 'vue';
 import { keepDraft } from '../../base/draft.ts';
+import { useHead } from '../../base/frame.ts';
+import OwnerGate from '../../base/identity/OwnerGate.vue';
+import { linkTo } from '../../public/place.ts';
+import { estateId, type Estate } from '../estate.ts';
 import { createResponseInput } from './answers.ts';
-import type { NamedList } from './list.ts';
-import OwnerGate from './OwnerGate.vue';
+import { PURPOSES } from './headline.ts';
+import type { NamedList, Shares } from './list.ts';
+import ListOverview from './ListOverview.vue';
 import MyResponse from './MyResponse.vue';
-import ReadersNote from './ReadersNote.vue';
+import { needsCode } from './own.ts';
 
-const { list } = defineProps<{ list: NamedList; estateName: string }>();
-defineEmits<{ outdated: [] }>();
+const { list, isOwn } = defineProps<{ list: NamedList; shares: Shares | null; estate: Estate; isOwn: boolean }>();
+defineEmits<{ /** The list has ended since it was loaded. */ outdated: [] }>();
 const input = ref(createResponseInput(list));
 keepDraft(`list.${list.id}`, input.value);
+
+const showList = (): void => location.replace(linkTo('lists', list.id));
+useHead(() => ({ title: PURPOSES[list.purpose], back: isOwn ? showList : undefined }));
 
 function clearInput(): void {
   Object.assign(input.value, createResponseInput(list));
@@ -19,8 +27,8 @@ function clearInput(): void {
 </script>
 
 <template>
-  <ReadersNote :list="list" is-brief />
-  <OwnerGate v-slot="{ pass, leave }" @other-owner="clearInput">
-    <MyResponse v-model="input" :list="list" :estate-name="estateName" :pass="pass" @leave="leave" @outdated="$emit('outdated')" />
+  <OwnerGate v-if="isOwn" v-slot="{ name, leave }" :community="estateId" :needs="needsCode(list) ? 'code' : 'remembered'" @other-owner="clearInput">
+    <MyResponse v-model="input" :list="list" :shares="shares" :estate-name="estate.name" :name="name" :leave="leave" @outdated="$emit('outdated')" />
   </OwnerGate>
+  <ListOverview v-else v-model="input" :list="list" :shares="shares" :estate="estate" @outdated="$emit('outdated')" />
 </template>

@@ -1,11 +1,12 @@
 /** The API's types for a named list (签名册), in which owners respond under their own names. */
-import type { Answer } from '../../base/asked.ts';
+import type { Answer, Schema } from '../../base/asked.ts';
 
 type ListOrPetition = Answer<'/api/v1/public/communities/{community}/lists/{list}'>;
 /** Excludes petitions, which have their own routes and screens. */
 export type Purpose = Exclude<ListOrPetition['purpose'], 'petition'>;
 export type NamedList = ListOrPetition & { purpose: Purpose };
 export type Totals = NonNullable<NamedList['totals']>;
+export type Shares = Schema<'PublicListShares'>;
 export type MyResponse = Answer<'/api/v1/public/communities/{community}/lists/{list}/own'>;
 export type RecordedResponse = NonNullable<MyResponse['line']>;
 export type Comments = Answer<'/api/v1/public/communities/{community}/lists/{list}/comments'>;

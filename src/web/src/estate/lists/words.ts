@@ -1,12 +1,11 @@
 import { majorityOf } from '../../audit/outcome/law.ts';
 import { said, type Said } from '../../audit/said.ts';
 import { CONVENERS } from '../../base/conveners.ts';
-import { day } from '../../base/figures.ts';
+import { day, deadline, short } from '../../base/figures.ts';
 import type { RecordedResponse, NamedList, Purpose } from './list.ts';
 
 export const T = {
   notSecret: said('记名，不保密。', 'Not secret.'),
-  readersNote: said('工作人员、街道社区可见。', 'The staff and the supervisor read it.'),
   noDecision: said('不是表决，不产生决定', 'This is no vote and decides nothing'),
   evidenceLater: said(
     '每条记录都有一张回执。结束以后，凭回执可以核对自己那一条有没有被改。',
@@ -25,9 +24,6 @@ export const T = {
   checkResult: said('核对结果，打印核验报告', 'Check it, and print a report'),
   saveEvidence: said('下载证据文件', 'Download the evidence file'),
   withdrawalReceipt: said('撤回的回执', 'The receipt for the withdrawal'),
-  questions: said('要问的', 'The questions'),
-  chooseLater: said('点“我要回答”，验证身份以后再选答案。', 'Press “Answer”; you choose once you have shown who you are.'),
-  showOptions: said('先看看有哪些选项', 'Read the options first'),
   convenerPrefix: said('发起：', 'From: '),
   totalsLater: said('结束以后，总数在这一页公布。', 'The totals are published here after the end.'),
   alternativesToPhone: said(
@@ -40,8 +36,9 @@ export const T = {
   digest: said('汇总表校验码', 'Digest of the table'),
   digestHint: said('交给有关部门的汇总表，算出的校验码应当和这里一样。', 'The table that is handed in has this digest, if nothing in it was changed.'),
 
-  nextStep: said('下一步', 'Next'),
-  passExpired: said('上次的验证已经失效，请再收一次验证码。', 'Your last code is no longer valid; please get another.'),
+  toIdentity: said('下一步：确认是您本人', 'Next: confirm who you are'),
+  beginComment: said('我要提意见', 'Comment'),
+  chosen: said('已选', 'Chosen'),
   maySkip: said('不想答的题可以不选。', 'Leave out what you do not want to answer.'),
   several: said('（可多选）', ' (several answers allowed)'),
   severalNote: said('可多选的题，各项相加可能超过 100%。', 'Where several answers are allowed, they can add up to more than 100%.'),
@@ -65,10 +62,13 @@ export const T = {
     '撤回以后，您就算没有参加。结束以前还可以重新参加。',
     'You will count as not having taken part. Until it is closed you can take part again.',
   ),
-  confirmWithdraw: said('确定撤回', 'Withdraw it'),
   responseWithdrawn: said('已撤回，现在算您没有参加。', 'Withdrawn: you count as not having taken part.'),
   cancel: said('取消', 'Cancel'),
-  done: said('完成', 'Done'),
+  toHome: said('回我家', 'My home'),
+  toList: said('看原文和进展', 'The text, and how it stands'),
+  alsoAtHome: said('以后在“我家”也找得到', 'You will also find it under “My home”'),
+  replacesEarlier: said('再提交一次，就以新的为准。', 'If you send this, it counts in its place.'),
+  fromRemembered: said('这一条来自记住的手机，没有另收验证码。', 'This entry came from a remembered phone, without a new code.'),
   addComment: said('再提一条', 'Add another'),
   noResponse: said('没有您家的记录。', 'There is no entry for your flat.'),
   mayChange: said('结束以前可以修改或撤回，以最后一次为准。', 'Until it ends you can change or withdraw it; the last entry counts.'),
@@ -121,32 +121,35 @@ export const T = {
   commentAdopted: said('采纳', 'Adopted'),
   commentDeclined: said('未采纳', 'Not adopted'),
   commentUnanswered: said('待答复', 'To be answered'),
-
-  runningLists: said('正在征集', 'Asking now'),
-  allLists: said('意见调查和记名表决', 'Surveys and signed votes'),
 } satisfies Record<string, Said>;
 
-/** Labels by purpose: `begin` opens the form, `send` submits it, `taken` confirms the response, and `again` reopens the form. */
-export const ACTION_LABELS: Readonly<Record<Purpose, Readonly<Record<'begin' | 'send' | 'taken' | 'again', Said>>>> = {
+/** Labels by purpose: `taken` confirms the response, and `again` leads to it. */
+export const ACTION_LABELS: Readonly<Record<Purpose, Readonly<Record<'taken' | 'again', Said>>>> = {
   opinion: {
-    begin: said('我要回答', 'Answer'),
-    send: said('提交回答', 'Send my answer'),
     taken: said('已记下您的回答', 'Your answer is recorded'),
     again: said('您已回答：查看或修改', 'You have answered: see or change it'),
   },
   comments: {
-    begin: said('我要提意见', 'Comment'),
-    send: said('提交意见', 'Send my comment'),
     taken: said('已收到您的意见', 'Your comment is received'),
     again: said('查看我的意见，或再提一条', 'See my comments, or add one'),
   },
   signed_vote: {
-    begin: said('我要表决', 'Vote'),
-    send: said('记名投出', 'Cast it under my name'),
     taken: said('已记下您的表决', 'Your vote is recorded'),
     again: said('您已表决：查看或修改', 'You have voted: see or change it'),
   },
 };
+
+export const nameSending = (purpose: Purpose, name: string): Said =>
+  purpose === 'signed_vote' ? said(`以${name}的名义投出`, `Cast as ${name}`) : said(`以${name}的名义提交`, `Send as ${name}`);
+
+export const nameWithdrawing = (name: string): Said => said(`以${name}的名义撤回`, `Withdraw as ${name}`);
+
+const ASKING_WORDS = [said('是否', 'whether'), said('同意', 'agree'), said('表决', 'vote'), said('吗', 'do you'), said('？', '?')];
+const DO_YOU_AGREE = said('，您同意吗？', ': do you agree?');
+
+/** The heading of a list. An open signed vote asks, unless its title does so itself. It is in Chinese, like the title. */
+export const nameQuestion = ({ purpose, title, takes_lines }: NamedList): string =>
+  purpose === 'signed_vote' && takes_lines && !ASKING_WORDS.some(({ zh }) => title.includes(zh)) ? `${title}${DO_YOU_AGREE.zh}` : title;
 
 export const CHANNEL_LABELS: Readonly<Record<RecordedResponse['way'], Said>> = {
   phone: said('手机验证', 'by phone'),
@@ -158,6 +161,30 @@ export const CHANNEL_LABELS: Readonly<Record<RecordedResponse['way'], Said>> = {
 /** The options of a signed vote. The service sends them only in Chinese. */
 const VOTE_OPTIONS = [said('同意', 'For'), said('反对', 'Against'), said('弃权', 'Abstain')];
 export const optionLabel = (option: string): Said => VOTE_OPTIONS.find(({ zh }) => zh === option) ?? said(option, option);
+
+export const listChosen = ({ questions }: NamedList, { choices }: RecordedResponse, question: number): Said[] =>
+  (questions[question]?.options ?? []).filter((_, option) => choices[question]?.includes(option)).map(optionLabel);
+
+/** Names the answer too, if it is a single one. */
+export function describeRecorded(list: NamedList, line: RecordedResponse): Said {
+  const [chosen, ...more] = listChosen(list, line, 0);
+  if (!chosen || more.length > 0 || list.questions.length > 1) return ACTION_LABELS[list.purpose].taken;
+  return said(`已记下：${chosen.zh}`, `Recorded: ${chosen.en}`);
+}
+
+export function describeLastDay({ closes_at }: NamedList): Said {
+  const { zh, en } = short(deadline(closes_at));
+  return said(`${zh} 截止前还能改`, `You can change it until ${en}`);
+}
+
+export function nameReaders({ convener }: NamedList): Said {
+  const staff: Partial<Record<NamedList['convener'], Said>> = {
+    owners_committee: said('业委会', 'the committee'),
+    preparatory_group: said('筹备组', 'the preparatory group'),
+  };
+  const { zh, en } = staff[convener] ?? said('工作人员', 'the staff');
+  return said(`不保密：${zh}、街道看得到`, `Not secret: ${en} and the subdistrict office read it`);
+}
 
 export function describeReaders({ purpose, convener }: NamedList): Said {
   const { zh, en } = CONVENERS[convener];
@@ -187,8 +214,7 @@ export function describeProvedFrom({ signed_end: end, published_at }: Pick<Named
 
 export const paragraphLabel = (number: number | undefined): Said => (number ? said(`第 ${number} 段`, `Paragraph ${number}`) : T.wholeDraft);
 
-export const listOptions = (number: number, options: readonly string[]): Said =>
-  said(`第 ${number} 题的选项有“${options.join('”“')}”。`, `Question ${number} offers “${options.join('”, “')}”.`);
+export const listOptions = (options: readonly string[]): Said => said(`选项有“${options.join('”“')}”。`, `The options are “${options.join('”, “')}”.`);
 
 export const warnOfSkippedQuestion = (number: number): Said =>
   said(`第 ${number} 题还没有选。不想答的话，请再点一次。`, `Question ${number} has no answer. To leave it out, press again.`);

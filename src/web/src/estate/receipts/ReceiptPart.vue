@@ -23,6 +23,8 @@ const { receipts, list, title, estateName, kind, isShown, hasEnded } = definePro
   isShown: (line: ReceiptLine) => boolean;
   /** After the end, an owner comes for the check and its report, so that is the main button. */
   hasEnded?: boolean;
+  /** A line right below the picture. */
+  hint?: Said;
 }>();
 defineSlots<{ default?(): unknown }>();
 
@@ -56,12 +58,13 @@ const showPicture = (): void => section.value?.scrollIntoView();
 
 <template>
   <section ref="section" class="line-receipt">
-    <h2>{{ say(T.receipt) }}</h2>
+    <h2 class="unseen">{{ say(T.receipt) }}</h2>
     <AskedPart v-slot="{ value }" :asked="checked">
       <p v-if="value.some(({ isSound }) => !isSound)" class="panel bad" role="alert">{{ say(T.unsound) }}</p>
-      <p v-if="hasOutdated" class="small"><b>{{ say(T.renewed) }}</b></p>
-      <p class="small">{{ say(T.why) }} {{ say(picture ? T.hold : T.notDrawn) }}</p>
       <img v-if="picture" class="kept" :src="picture" :alt="lines.join(' ')" />
+      <p v-if="hint" class="small soft centre">{{ say(hint) }}</p>
+      <p class="small">{{ say(T.why) }} {{ say(picture ? T.hold : T.notDrawn) }}</p>
+      <p v-if="hasOutdated" class="small"><b>{{ say(T.renewed) }}</b></p>
       <a v-if="picture && (hasEnded || !$slots['default'])" class="button" :href="picture" :download="fileName">{{ say(T.save) }}</a>
       <p v-if="!(hasEnded && $slots['default'])"><a class="quiet" :href="chosen?.link" @click="handOverLine">{{ say(T.check) }}</a></p>
       <template v-if="value.length > 1">

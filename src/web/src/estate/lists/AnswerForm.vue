@@ -1,0 +1,56 @@
+<script setup lang="ts">
+/** The form in which an owner responds to a list. Its button names who acts. The slot holds the fields and what is to be read around them. */
+import { shallowRef, watch } from 'vue';
+import type { Said } from '../../audit/said.ts';
+import type { Form } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { validateResponseInput, type ResponseInput } from './answers.ts';
+import type { NamedList } from './list.ts';
+import { nameSending, T, warnOfSkippedQuestion } from './words.ts';
+
+const { list, input, name } = defineProps<{
+  list: NamedList;
+  input: ResponseInput;
+  form: Form;
+  /** Who acts. Without a name, the button leads to the identity step. */
+  name: string | undefined;
+  isChange?: boolean;
+}>();
+const emit = defineEmits<{ send: []; cancel: [] }>();
+
+const complaint = shallowRef<Said>();
+watch(
+  () => input,
+  () => (complaint.value = undefined),
+  { deep: true },
+);
+
+/**
+ * The button is always visible, so the owner may not have seen a question further down. `submit` therefore scrolls once to the first unanswered
+ * question, and remembers it here.
+ */
+let lastSkippedIndex = -1;
+function submit(): void {
+  const skippedIndex = input.choices.indexOf('');
+  complaint.value = validateResponseInput(list, input);
+  if (!complaint.value) {
+    if (!name || skippedIndex < 0 || skippedIndex === lastSkippedIndex) return emit('send');
+    lastSkippedIndex = skippedIndex;
+    complaint.value = warnOfSkippedQuestion(skippedIndex + 1);
+  }
+  if (complaint.value !== T.tooLong) document.querySelectorAll('.question')[skippedIndex]?.scrollIntoView();
+}
+</script>
+
+<template>
+  <form class="task" novalidate @submit.prevent="submit">
+    <slot />
+    <FormProblem :problem="form.problem.value" />
+    <div class="foot" :class="{ two: isChange }">
+      <p v-if="complaint" class="panel bad" role="alert">{{ say(complaint) }}</p>
+      <button v-if="isChange" type="button" class="button" @click="emit('cancel')">{{ say(T.cancel) }}</button>
+      <button type="submit" class="button main" :disabled="form.sending.value">{{ say(name ? nameSending(list.purpose, name) : T.toIdentity) }}</button>
+    </div>
+  </form>
+</template>
