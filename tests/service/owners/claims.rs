@@ -303,6 +303,8 @@ fn nobody_learns_from_a_claim_who_is_on_the_roll(server: &Server) {
         assert_eq!(body["secret"].as_str().unwrap().len(), 43);
         body["secret"] = Value::Null;
         told["created_at"] = Value::Null;
+        let echoed = told["unit"].take();
+        assert_eq!(["building", "stair", "room"].map(|part| echoed[part].as_str().unwrap()).join("-"), unit);
         let headers: BTreeSet<String> = answer.headers.iter().map(|(name, _)| name.to_lowercase()).collect();
         shapes.insert(format!("{body} {told} {headers:?}"));
     }

@@ -49,7 +49,7 @@ fn a_new_number_is_proven_promised_a_day_and_signs_in_once_confirmed(server: &Se
     let election = Election::nominating(server);
     let find_task = || {
         let tasks = election.chair.get(&format!("/api/v1/communities/{}/tasks", election.community)).ok(200);
-        (tasks["items"].as_array().unwrap().iter().find(|task| task["kind"] == "claims").unwrap().clone(), tasks["today"].clone())
+        (tasks["tasks"].as_array().unwrap().iter().find(|task| task["kind"] == "claims").unwrap().clone(), tasks["today"].clone())
     };
     // A registration is promised no day.
     let registration = submit(server, &election.community, &of("1-1-999", "吴新来", "13904310002"));
