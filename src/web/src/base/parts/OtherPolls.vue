@@ -13,7 +13,7 @@ const STATES: Readonly<Record<string, Said>> = {
   roll_published: PREPARING,
   nominating: PREPARING,
   candidates_published: PREPARING,
-  announced: said('等待投票', 'Not open yet'),
+  announced: said('还没开始', 'Not open yet'),
   open: said('正在投票', 'Voting now'),
   closed: said('正在计票', 'Counting'),
   counted: said('计票完成', 'Counted'),

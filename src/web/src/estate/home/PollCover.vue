@@ -16,7 +16,8 @@ const ends = computed(() => {
   const lastMoment = Date.parse(poll.closes) - 1;
   const weekday = (locale: string): string => new Date(lastMoment).toLocaleDateString(locale, { weekday: 'short', timeZone: 'Asia/Shanghai' });
   const { zh, en } = short(deadline(poll.closes));
-  return said(`${zh.replace(' ', `（${weekday('zh-CN')}）`)} 截止`, `Ends ${weekday('en-GB')} ${en}`);
+  const [date = '', time = ''] = zh.split(' ');
+  return said(`${date}（${weekday('zh-CN')}）${time} 截止`, `Ends ${weekday('en-GB')} ${en}`);
 });
 const OPEN = said('正在投票', 'Voting now');
 </script>

@@ -12,7 +12,7 @@ const RUNNING_STATES: Readonly<Partial<Record<EstatePoll['state'], Said>>> = {
   roll_published: said('名册公示，请看看您家的对不对', 'The roll is published: check your flat'),
   nominating: said('候选人报名', 'Nominations'),
   candidates_published: said('候选人公示', 'Candidates published'),
-  announced: said('等待投票', 'Not open yet'),
+  announced: said('还没开始', 'Not open yet'),
   open: said('正在投票', 'Voting now'),
   closed: said('正在计票', 'Counting'),
   counted: said('计票完成', 'Counted'),

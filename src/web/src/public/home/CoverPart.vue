@@ -16,7 +16,7 @@ const { poll, summary } = defineProps<{ poll: Poll; summary: Summary | undefined
 
 const TAGS: Readonly<Record<string, Said>> = {
   ...STATES,
-  announced: said('等待投票', 'Not open yet'),
+  announced: said('还没开始', 'Not open yet'),
   open: said('正在投票', 'Voting now'),
   closed: said('正在计票', 'Counting'),
   counted: said('计票完成', 'Counted'),
