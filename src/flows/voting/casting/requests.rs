@@ -107,13 +107,12 @@ impl From<RequestKind> for Wish {
 
 /// A mobile number, or a number abroad with `+` and its country code (at most 15 digits, E.164).
 fn parse_callback_number(text: &str) -> Result<String, Refusal> {
-    fields::phone(text).or_else(|refusal| {
-        let number = typed::half_width(text).replace([' ', '-'], "");
-        let is_abroad = number.strip_prefix('+').is_some_and(|digits| {
-            !digits.starts_with("86") && (8..=15).contains(&digits.len()) && digits.bytes().all(|byte| byte.is_ascii_digit())
-        });
-        if is_abroad { Ok(number) } else { Err(refusal) }
-    })
+    let number = typed::half_width(text).replace([' ', '-'], "");
+    // This comes first, because +1 and ten digits would pass for a mobile number of the mainland.
+    let is_abroad = number.strip_prefix('+').is_some_and(|digits| {
+        !digits.starts_with("86") && (8..=15).contains(&digits.len()) && digits.bytes().all(|byte| byte.is_ascii_digit())
+    });
+    if is_abroad { Ok(number) } else { fields::phone(text) }
 }
 
 /// A number that somebody has left to be called back. Nothing proves that it is the owner's.
@@ -304,6 +303,7 @@ pub(in crate::flows) fn end(
         return Ok(());
     }
     let mut phones: Vec<Zeroizing<String>> = open_callbacks(ctx, &row)?.into_iter().map(|callback| callback.phone).collect();
+    phones.retain(|phone| !phone.starts_with('+'));
     if audience == Audience::Requester && !row.is_remote {
         let voter = voter::by_number(ctx.conn, poll, number)?.ok_or(Fault::Impossible("a request of nobody"))?;
         let owner_phone = voters::phone(ctx, &voter)?.filter(|phone| !phones.contains(phone));

@@ -23,7 +23,7 @@ const appointment = (door: Door): string => findLastVisit(door)?.come_back_at ??
 const findDue = (door: Door): string => door.requests?.find(needsVisit)?.due ?? '';
 const findTime = (door: Door): string => findDue(door) || appointment(door);
 const listCare = (doors: readonly Door[]): Door[] => doors.filter(needsCare).sort((one, other) => findTime(one).localeCompare(findTime(other)));
-const countWaiting = (doors: readonly Door[]): number => doors.filter(({ state }) => state === 'waiting').length;
+const countWaiting = (doors: readonly Door[]): number => doors.filter((door) => door.state === 'waiting' || findDue(door) !== '').length;
 const { problem, send } = useForm();
 </script>
 

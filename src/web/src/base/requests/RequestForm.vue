@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** Asks the staff for one of some ways to vote, and then shows what became of it. Anybody can type a flat, so a request changes nothing by itself. */
 import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue';
-import { said } from '../../audit/said.ts';
 import { fetchJson } from '../api.ts';
 import { ask, type Schema } from '../asked.ts';
 import { deadline, room, short } from '../figures.ts';
@@ -38,8 +37,10 @@ const shown = computed(() => (asksAgain.value ? [] : created.value ? [created.va
 const answer = useTemplateRef<HTMLElement>('answer');
 const form = useTemplateRef<HTMLFormElement>('form');
 
+const lacksBuilding = computed(() => problem.value?.code === 'home_unknown' && /^\d+$/.test(unit.value.room) && !unit.value.building);
+
 function listStepsOf(chosen: Way | ''): string[] {
-  const place = poll.contact ? said(poll.contact.place, poll.contact.place) : OFFICE;
+  const place = poll.contact ? { zh: poll.contact.place, en: poll.contact.place } : OFFICE;
   const end = poll.meeting?.closes;
   return chosen && end ? listSteps(chosen, place, short(deadline(end))).map(say) : [];
 }
@@ -100,7 +101,7 @@ async function askAgain(): Promise<void> {
       </ol>
       <p v-if="['paper', 'post', 'proxy'].includes(way)" class="panel warn small">{{ say(PAPER_MAY_SHOW) }}</p>
     </div>
-    <FlatField v-model="unit" :community="poll.community" :wrong="findFlatComplaint(wrong)" />
+    <FlatField v-model="unit" :community="poll.community" :wrong="lacksBuilding ? say(W.wholeFlat) : findFlatComplaint(wrong)" />
     <template v-if="isAway">
       <TextField v-model="phone" :label="say(W.phone)" :hint="say(W.phoneHint)" type="tel" inputmode="tel" autocomplete="tel" :most="24" :wrong="wrong['phone']" />
       <p v-if="isToldBySms('request') && !phone.trim().startsWith('+')" class="small">{{ say(W.toldBySms) }}</p>

@@ -25,7 +25,7 @@ const TITLES: Readonly<Record<Way, Said>> = {
 };
 
 const ENDS: Readonly<Record<Exclude<OwnRequest['state'], 'waiting' | 'ready'>, Omit<RequestWords, 'title'>>> = {
-  delivered: { tag: said('已送到', 'Delivered'), tone: 'good', line: said('请扫这张通知单上的二维码投票。', 'Scan the code on that slip to vote.') },
+  delivered: { tag: said('已送到', 'Delivered'), tone: 'good', line: said('投票时扫这张通知单。投没投过，这里不显示。', 'Scan that slip to vote. Whether you have voted is not shown here.') },
   sent: { tag: said('已发短信', 'Sent'), tone: 'good', line: said('通知单发到了名册上的手机，请照短信投票。', 'It went to the phone on the roll. Follow the message.') },
   closed: { tag: said('已办结', 'Closed'), tone: 'good', line: said('没有办好的话，请再申请一次，或打电话。', 'If you still need it, ask again or call.') },
   expired: { tag: said('已结束', 'Over'), tone: '', line: said('这次投票已经结束。', 'The voting is over.') },
@@ -44,7 +44,7 @@ function nameDay(due: string): Said {
 
 function nameClock(due: string): Said {
   const clock = deadline(due).en.slice(-5);
-  return clock === '19:00' ? said('晚 7 点', '19:00') : said(`${clock} `, clock);
+  return clock === '19:00' ? said('晚 7 点', '19:00') : { zh: `${clock} `, en: clock };
 }
 
 function nameCourier({ canvasser }: OwnRequest): Said {

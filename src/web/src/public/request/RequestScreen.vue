@@ -1,11 +1,19 @@
 <script setup lang="ts">
-/** Asks for a new slip or a paper ballot. */
+/** Asks for a new slip or a paper ballot, or leads an owner who is away to the ways that remain. */
+import { ChevronRight, MapPin } from 'lucide';
+import { said } from '../../audit/said.ts';
+import { say } from '../../base/lang.ts';
+import AppIcon from '../../base/parts/AppIcon.vue';
 import RequestForm from '../../base/requests/RequestForm.vue';
 import type { Poll } from '../poll.ts';
 
 defineProps<{ poll: Poll }>();
+const AWAY = said('人在外地：邮寄或委托', 'I am away: post or a proxy');
 </script>
 
 <template>
+  <div class="card lines">
+    <a class="go" :href="`/e/${poll.community}#/away/${poll.id}`"><AppIcon :icon="MapPin" /><span class="grow">{{ say(AWAY) }}</span><AppIcon :icon="ChevronRight" /></a>
+  </div>
   <RequestForm :poll="poll" :ways="['slip', 'paper']" />
 </template>

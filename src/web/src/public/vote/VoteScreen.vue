@@ -6,6 +6,7 @@ import { ask } from '../../base/asked.ts';
 import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import FoldPart from '../../base/parts/FoldPart.vue';
 import RequestCard from '../../base/requests/RequestCard.vue';
 import { loadKeptRequests } from '../../base/requests/tickets.ts';
 import { TOTALS_MAY_SHOW } from '../../base/secrecy.ts';
@@ -20,6 +21,7 @@ const W = {
     'The slip is a sheet that was brought to your home. Scan its large QR code with WeChat or the camera, and vote.',
   ),
   without: said('手里没有通知单？', 'No slip at hand?'),
+  secrecy: said('别人能知道我选了什么吗', 'Who can learn my choice'),
   bySms: said('我收到的是短信', 'I got a text message'),
 };
 const WAYS = [
@@ -49,5 +51,7 @@ const kept = ask(() => loadKeptRequests(poll.id));
     >
   </section>
   <HelperPart :contact="poll.contact" />
-  <p class="small soft">{{ say(TOTALS_MAY_SHOW) }}</p>
+  <FoldPart :title="say(W.secrecy)">
+    <p>{{ say(TOTALS_MAY_SHOW) }}</p>
+  </FoldPart>
 </template>
