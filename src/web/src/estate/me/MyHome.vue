@@ -63,7 +63,7 @@ const describeChange = ({ zh, en }: Said): Said =>
           <a class="button" :href="`/p/${poll.id}#/check`">{{ say(W.checkBallot) }}</a>
         </div>
       </div>
-      <ThingRow v-for="thing in waiting" :key="thing.href" :thing="thing" />
+      <ThingRow v-for="thing in waiting" :key="thing.href ?? ''" :thing="thing" />
       <div v-if="openPolls.length + waiting.length === 0">{{ say(T.nothingWaits) }}</div>
     </div>
 

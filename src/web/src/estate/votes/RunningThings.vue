@@ -42,10 +42,10 @@ const T = {
 <template>
   <ProblemNote v-if="listsQuery.problem" :problem="listsQuery.problem" @again="listsQuery.again()" />
   <section v-if="running.length > 0" class="card things" :aria-label="say(T.running)">
-    <ThingRow v-for="thing in running" :key="thing.href" :thing="thing" />
+    <ThingRow v-for="thing in running" :key="thing.href ?? ''" :thing="thing" />
   </section>
   <template v-if="ended.length > 0">
     <h2 class="part">{{ say(T.ended) }}</h2>
-    <div class="card things"><ThingRow v-for="thing in ended" :key="thing.href" :thing="thing" /></div>
+    <div class="card things"><ThingRow v-for="thing in ended" :key="thing.href ?? ''" :thing="thing" /></div>
   </template>
 </template>
