@@ -24,6 +24,7 @@ export const T = {
   phoneChange: said('换手机号', 'New number'),
   promised: said('答应业主的答复期限：', 'Answer promised by '),
   phoneProven: said('这个号码收到过验证码', 'a code to this number was entered'),
+  checkPapers: said('谁都能填这份申请。请先对照证件，确认是业主本人。', 'Anybody can file this. Check the papers first: is it the owner?'),
   phoneUnproven: said('这个号码没有验证过，请打一下', 'not proven by a code; call it'),
   list: said('全部登记', 'All claims'),
   next: said('下一份', 'Next'),

@@ -37,7 +37,7 @@ const T = {
   checkedBy: said('工作人员核对，', 'The staff check it and answer '),
   due: said('三天内', 'within three days'),
   bySms: said('短信答复。', ', by SMS.'),
-  onPage: said('答复，在这里查看。', '; see the answer here.'),
+  withoutSms: said('答复。', '.'),
   sendCode: said('给新号码发验证码', 'Send a code to the new number'),
   submit: said('提交', 'Hand in'),
   noCode: said('收不到？不填验证码也能提交，由工作人员核对号码。', 'No code? You can hand it in without one, and the staff check the number.'),
@@ -120,6 +120,7 @@ const fileWithoutCode = (): Promise<void> => send(() => file(key));
   >
     <template #default="{ wrong }">
       <template v-if="isEditing">
+        <p class="claim-links small"><a :href="linkTo('register', 'find')">{{ say(W.mine) }}</a></p>
         <FlatField v-model="unit" :community="estate.id" :wrong="findFlatComplaint(wrong)" />
         <TextField v-model="name" :label="say(T.name)" :most="60" autocomplete="name" :wrong="wrong['name']" />
       </template>
@@ -137,9 +138,9 @@ const fileWithoutCode = (): Promise<void> => send(() => file(key));
           </label>
         </div>
       </fieldset>
-      <p class="small">{{ say(T.checkedBy) }}<b>{{ say(T.due) }}</b>{{ say(isToldBySms('claim') ? T.bySms : T.onPage) }}</p>
+      <p class="small">{{ say(T.checkedBy) }}<b>{{ say(T.due) }}</b>{{ say(isToldBySms('claim') ? T.bySms : T.withoutSms) }}</p>
       <RunningVoteNote :estate="estate" />
-      <p class="claim-links small"><a :href="linkTo('register', 'find')">{{ say(W.mine) }}</a></p>
+      <p v-if="!isEditing" class="claim-links small"><a :href="linkTo('register', 'find')">{{ say(W.mine) }}</a></p>
       <template v-if="hasNoCode">
         <button type="button" class="button" :disabled="sending" @click="fileWithoutCode">{{ say(T.withoutCode) }}</button>
         <FormProblem :problem="problem" />
