@@ -75,7 +75,7 @@ const factsOf = (candidate: Schema<'Candidate'>): string =>
       <p v-if="own.extent">{{ say(EXTENT.named(own.extent)) }}</p>
       <p v-if="!own.meeting && own.items.some(({ type }) => type === 'choice')" class="panel">{{ say(O.order) }}</p>
       <section v-for="(question, index) in questions" :key="index" class="card ballot-page" :aria-labelledby="`question-${index}`">
-        <p class="soft">{{ say(W.question) }} {{ index + 1 }} {{ say(W.of) }} {{ questions.length }} {{ say(W.items) }}</p>
+        <p class="soft">{{ say(W.step(index + 1, questions.length)) }}</p>
         <h2 :id="`question-${index}`"
           ><span lang="zh-CN">{{ question.title }}</span
           ><template v-if="question.most > 0">{{ lang === 'zh' ? `（${AT_MOST.zh} ${question.most} 人）` : ` (at most ${question.most})` }}</template></h2

@@ -124,7 +124,7 @@ function startEditing(): void {
       @send="saveResponse(toResponseBody(input))"
       @cancel="stopEditing"
     >
-      <p v-if="line" class="panel small">{{ say(describeRecorded(list, line)) }}<br />{{ say(T.replacesEarlier) }}</p>
+      <p v-if="line" class="panel small">{{ say(T.replacesEarlier) }}</p>
       <ListWording :list="list" :shares="shares" :own-share="value.share">
         <template #annexes><AnnexList :base="apiUrl(`lists/${list.id}/annexes`)" :annexes="list.annexes" /></template>
         <template #answers><AnswerFields v-model="input" :list="list" has-heading /></template>

@@ -67,7 +67,7 @@ export const T = {
   toHome: said('回我家', 'My home'),
   toList: said('看原文和进展', 'The text, and how it stands'),
   alsoAtHome: said('以后在“我家”也找得到', 'You will also find it under “My home”'),
-  replacesEarlier: said('再提交一次，就以新的为准。', 'If you send this, it counts in its place.'),
+  replacesEarlier: said('您家已经有一条记录。再提交一次，就以新的为准。', 'Your home already has an entry. If you send this, it counts in its place.'),
   fromRemembered: said('这一条来自记住的手机，没有另收验证码。', 'This entry came from a remembered phone, without a new code.'),
   addComment: said('再提一条', 'Add another'),
   noResponse: said('没有您家的记录。', 'There is no entry for your flat.'),

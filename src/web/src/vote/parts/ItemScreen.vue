@@ -28,6 +28,7 @@ const annexes = computed(() => {
 const showsText = computed(() => item.value?.type === 'matter' && item.value.amount !== undefined && ask.value.text.length <= 100);
 /** Two lines take no more room than the link that would open them. */
 const MAX_UNFOLDED = 36;
+const isBrief = computed(() => ask.value.text !== '' && ask.value.text.length <= MAX_UNFOLDED);
 const choice = computed(() => state.choices[state.item] ?? null);
 const count = computed(() => chosen(choice.value));
 const max = computed(() => ask.value.question.max);
@@ -74,11 +75,11 @@ function go(): void {
 </script>
 
 <template>
-  <TitleLine :name="say(W.step(state.item + 1, state.asks.length))"><span lang="zh-CN">{{ ask.title }}</span></TitleLine>
+  <TitleLine :aria-describedby="isBrief ? 'brief' : undefined" :name="say(W.step(state.item + 1, state.asks.length))"><span lang="zh-CN">{{ ask.title }}</span></TitleLine>
   <p v-if="ask.kind === 'committee'" class="small soft last">{{ lang === 'zh' ? `共 ${ask.candidates.length} 人，最多选 ${max} 人` : `${ask.candidates.length} candidates; choose at most ${max}` }}</p>
   <p v-if="ask.kind === 'choice'" class="small soft last">{{ say(T.onlyOne) }}</p>
   <p v-if="lang === 'en'" class="soft small last">{{ say(T.original) }}</p>
-  <p v-if="ask.text && ask.text.length <= MAX_UNFOLDED" class="brief small text" lang="zh-CN">{{ ask.text }}</p>
+  <p v-if="isBrief" id="brief" class="brief small text" lang="zh-CN">{{ ask.text }}</p>
   <details v-else-if="ask.text" class="whole" :open="showsText">
     <summary>{{ say(T.wholeText) }}</summary>
     <p class="text" lang="zh-CN">{{ ask.text }}</p>

@@ -59,21 +59,21 @@ onBeforeUnmount(() => {
 </script>
 
 <template>
-  <TitleLine>{{ say(W.review) }}</TitleLine>
-  <p class="note warn"><AppIcon :icon="CircleAlert" /><b class="is-warn">{{ say(W.notCast) }}</b></p>
+  <TitleLine aria-describedby="not-cast">{{ say(W.review) }}</TitleLine>
+  <p class="note warn"><AppIcon :icon="CircleAlert" /><b id="not-cast" class="is-warn">{{ say(W.notCast) }}</b></p>
   <p v-if="state.session?.paper_requested" class="panel small">{{ say(W.paperRequested) }}</p>
   <p v-if="state.signed" class="panel">{{ say(W.signed) }}</p>
   <section v-for="(ask, index) in state.signed ? [] : state.asks" :key="index" class="answerof">
     <h2>{{ index + 1 }}. <span lang="zh-CN">{{ ask.question.question }}</span></h2>
-    <ul>
+    <ul :id="`answer-${index}`">
       <li v-for="own in choiceSaid(ask, state.choices[index] ?? null)" :key="own.zh"><span :lang="langOf(own)">{{ say(own) }}</span></li>
     </ul>
     <p v-for="share in shareOf(ask, index)" :key="share.zh" class="small soft last">{{ say(IF_PASSED) }}{{ say(share) }}</p>
     <p v-if="unused(index) > 0" class="small is-warn last">{{ lang === 'zh' ? `还可以再选 ${unused(index)} 人` : `You may choose ${unused(index)} more` }}</p>
-    <button type="button" class="quiet" @click="correct(index)">{{ say(W.change) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ ask.title }}</span></button>
+    <button type="button" class="quiet" :aria-describedby="`answer-${index}`" @click="correct(index)">{{ say(W.change) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ ask.title }}</span></button>
   </section>
   <p v-if="!state.signed" class="soft small sealed">{{ say(T.checkHint) }}</p>
-  <p v-if="!state.signed" class="soft small last" role="status">
+  <p v-if="!state.signed" class="soft small last">
     <template v-if="ready">{{ say(W.sealed) }}<br /><code>{{ fingerprint(state.hash) }}</code></template>
     <template v-else><span class="wheel" aria-hidden="true"></span> {{ say(W.sealing) }}</template>
   </p>

@@ -19,9 +19,9 @@ export const T = {
   unused: (count: number) => said(`还可以再选 ${String(count)} 人。不再选了吗？`, `You may choose ${String(count)} more. Continue with fewer?`),
   chooseMore: said('再看看', 'Choose more'),
   thatIsAll: said('就选这些', 'Continue'),
-  chosenAll: said('选好了', 'Done choosing'),
+  chosenAll: said('选好了，跳过后面的人', 'Done: skip the other candidates'),
   moreBelow: (count: number) => said(`下面还有 ${String(count)} 项，往下看`, `${String(count)} more below: show`),
-  checkHint: said('下面的可以不管。担心手机改了您的选择，才用另一部手机检查。', 'You can skip this. A second phone can check that this one did not change your choices.'),
+  checkHint: said('下面这串字和“先检查加密”都可以不管，是留给想用另一部手机核对的人的。', 'You can skip what follows. It is for those who want to check with a second phone.'),
   first: said('请先选一项。', 'Please make a choice first.'),
 
   onlyOne: said('只选一个。', 'Choose one.'),
