@@ -48,9 +48,11 @@ struct LatestIssueReply {
 
 impl From<OwnIssue> for OwnIssueView {
     fn from(OwnIssue { progress, statement }: OwnIssue) -> Self {
-        let reply = progress.replies.into_iter().rev().find_map(|reply| {
-            Some(LatestIssueReply { party: reply.party, relayed: reply.is_relayed, text: reply.text? })
-        });
+        let reply = progress
+            .replies
+            .into_iter()
+            .rev()
+            .find_map(|reply| Some(LatestIssueReply { party: reply.party, relayed: reply.is_relayed, text: reply.text? }));
         let row = progress.row;
         Self {
             number: row.number,

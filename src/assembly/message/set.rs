@@ -435,7 +435,8 @@ mod tests {
         {
             let (third, fourth) = (third.registrations(SIGNATURE, HOST), fourth.registrations(SIGNATURE, HOST));
             let added: Vec<&str> = fourth.strip_prefix(third.as_slice()).unwrap().iter().map(|template| template.name).collect();
-            let expected = ["issue_answered", "request_answered", "phone_changed", "otp_staff", "reset_link_made", "service_trouble"];
+            let expected =
+                ["issue_answered", "request_answered", "phone_changed", "otp_staff", "reset_link_made", "service_trouble"];
             assert_eq!((third.len(), added), (16, expected.to_vec()));
         }
     }

@@ -34,7 +34,11 @@ pub(crate) struct Addition {
 impl Addition {
     /// Returns the owner who makes it. A withdrawal cannot be undone, so a remembered browser is not enough for it.
     pub(crate) fn authenticate(&self, ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Owner> {
-        if self.withdraws { pass::authenticate(ctx, community, pass) } else { pass::authenticate_remembered(ctx, community, pass) }
+        if self.withdraws {
+            pass::authenticate(ctx, community, pass)
+        } else {
+            pass::authenticate_remembered(ctx, community, pass)
+        }
     }
 
     /// Appends it to the statement's text, under today's date. So it is shown, hidden from the property company and erased like

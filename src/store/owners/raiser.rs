@@ -25,7 +25,13 @@ pub(crate) fn find_digest(conn: &mut Connection, id: &str) -> Result<Option<Stri
 }
 
 /// The ids of the newest statements of this kind with this digest.
-pub(crate) fn list_ids(conn: &mut Connection, community: &str, kind: StatementKind, digest: &str, limit: i64) -> Result<Vec<String>> {
+pub(crate) fn list_ids(
+    conn: &mut Connection,
+    community: &str,
+    kind: StatementKind,
+    digest: &str,
+    limit: i64,
+) -> Result<Vec<String>> {
     let rows = raisers::table.filter(raisers::community_id.eq(community)).filter(raisers::digest.eq(digest));
     let rows = rows.filter(raisers::kind.eq(kind)).order(raisers::statement_id.desc());
     Ok(rows.limit(limit).select(raisers::statement_id).load(conn)?)

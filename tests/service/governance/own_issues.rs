@@ -113,7 +113,8 @@ fn an_owner_withdraws_objections_with_a_code(server: &Server) {
     let chair = &election.chair;
     let [owner, neighbour] = [0, 1].map(|index| Owner::sign_in(&election, OWNERS[index]));
     let object = |text: &str| {
-        let number = owner.post(&election.public("objections"), &json!({ "about": "roll", "text": text })).ok(201)["number"].clone();
+        let number =
+            owner.post(&election.public("objections"), &json!({ "about": "roll", "text": text })).ok(201)["number"].clone();
         election.public(&format!("objections/{number}"))
     };
     let count_waiting = || {

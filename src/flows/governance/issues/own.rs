@@ -5,7 +5,9 @@ use std::cmp::Reverse;
 use crate::flows::accounts::audit::{self, Action};
 use crate::flows::base::expiry;
 use crate::flows::base::statement::Statement;
-use crate::flows::governance::issues::{HandlingRecord, IssueProgress, decrypt_statement, find_public_issue, load_progress, storage_locations};
+use crate::flows::governance::issues::{
+    HandlingRecord, IssueProgress, decrypt_statement, find_public_issue, load_progress, storage_locations,
+};
 use crate::flows::owners::pass::Owner;
 use crate::flows::owners::raisers::{self, Addition};
 use crate::flows::{Context, FieldFault, Refusal, Result};
@@ -32,7 +34,13 @@ pub(crate) fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) ->
 }
 
 /// Adds to the owner's issue while it is not closed. A withdrawal closes an objection to a list for good.
-pub(crate) fn add_to_issue(ctx: &mut Context<'_>, community: &str, owner: &Owner, number: i64, addition: &Addition) -> Result<()> {
+pub(crate) fn add_to_issue(
+    ctx: &mut Context<'_>,
+    community: &str,
+    owner: &Owner,
+    number: i64,
+    addition: &Addition,
+) -> Result<()> {
     community::lock(ctx.conn, community)?;
     let mut row = find_public_issue(ctx, community, number)?;
     raisers::check_is_own(ctx, community, owner, &row.id)?;

@@ -134,7 +134,8 @@ impl From<IssueCount> for IssueCounts {
 
 impl From<IssueProgress> for PublicIssue {
     fn from(progress: IssueProgress) -> Self {
-        let IssueProgress { row, is_overdue, is_past_first_due, first_due, withdrawn_at, take_downs, replies, links, .. } = progress;
+        let IssueProgress { row, is_overdue, is_past_first_due, first_due, withdrawn_at, take_downs, replies, links, .. } =
+            progress;
         let find_mark = |part: i64| take_downs.get(&part).map(TakeDownMark::from);
         let to_reply = |(position, PublishedReply { at, party, is_relayed, relayed_by, text, closes })| IssueReply {
             at: to_rfc3339(at),

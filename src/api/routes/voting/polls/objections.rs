@@ -314,7 +314,9 @@ impl ListRow for Objection {
             Some(_) => Cell::Label(["已撤回", "Withdrawn"]),
             None => objection.state_cell(),
         }),
-        Column(["答复时间", "Answered on"], |objection| Cell::from_option(objection.decision.and(objection.answered_at), Cell::Time)),
+        Column(["答复时间", "Answered on"], |objection| {
+            Cell::from_option(objection.decision.and(objection.answered_at), Cell::Time)
+        }),
         Column(["是否成立", "Decision"], |objection| {
             Cell::from_option(objection.decision, |decision| label_cell(DECISION_LABELS, decision.as_str()))
         }),

@@ -121,7 +121,7 @@ export const OWN = {
     '撤回以后，这一条公开写“已撤回”，不再算未解决的异议。不能恢复，但可以另提一条。',
     'It is then shown as withdrawn, and no longer as unresolved. This cannot be undone, but you can raise a new one.',
   ),
-  reason: said('为什么撤回', 'Why you withdraw it'),
+  reason: said('为什么撤回（可以不写）', 'Why you withdraw it (optional)'),
 } satisfies Record<string, Said>;
 
 const REPORTER_FIELDS = {
