@@ -85,6 +85,7 @@ it('lists an owner’s request for a new slip, until it is closed', async () => 
   expect(await request.innerText()).toMatch(/要补一张通知单[^]*请先向业主核实/);
   expect(await axeViolations(page)).toEqual([]);
   await request.getByRole('button', { name: '不用再办' }).click();
+  await request.getByRole('button', { name: '确定结束' }).click();
   await page.getByText('没有等着办的申请').waitFor();
   expect(complaints).toEqual([]);
   await close();

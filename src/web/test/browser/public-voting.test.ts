@@ -130,6 +130,8 @@ it('takes a request for a new slip, and says who comes and when, also after a re
     expect(await page.locator('.request-card').innerText()).toMatch(/补领投票通知单\s*明天送到[^]*上门，晚 7 点前/);
     expect(await axeViolations(page)).toEqual([]);
     await shoot(page, 'request-slip');
+    await page.getByRole('link', { name: '回小区首页' }).click();
+    await page.getByRole('link', { name: /补领投票通知单/ }).waitFor();
   });
   await stage.chair.signIn();
   expect((await stage.chair.ok('GET', `${stage.path}/voter-requests`)).items).toMatchObject([{ room, wants: 'slip', with_slip: false }]);
@@ -156,6 +158,8 @@ it('tells an owner far away with an old number who does what, and the chair whom
   await page.getByRole('link', { name: '13900002468' }).waitFor();
   expect(await axeViolations(page)).toEqual([]);
   await shoot(page, 'request-away-desk');
+  await page.getByRole('listitem').filter({ hasText: '要邮寄纸质选票' }).getByRole('link', { name: '去办理' }).click();
+  await page.getByText('不用补通知单').waitFor();
   await close();
 });
 

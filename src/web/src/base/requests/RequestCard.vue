@@ -10,7 +10,7 @@ import './requests.css';
 const { request, flat } = defineProps<{ request: OwnRequest; flat: string }>();
 
 const T = {
-  due: ({ zh, en }: Said): Said => said(`也就是 ${zh} 以前。过后还没有消息，请打电话。`, `That is by ${en}. If you have heard nothing then, call.`),
+  due: ({ zh, en }: Said): Said => said(`也就是 ${zh} 以前。过后还没有消息，请在工作时间打电话。`, `That is by ${en}. If you have heard nothing then, call in office hours.`),
   slipStays: said('换发新的以前，原来的通知单仍然能用。', 'Your old slip works until it is replaced.'),
   slipReplaced: said('新的通知单已经做好，旧的不能用了。', 'The new slip is made, and the old one no longer works.'),
   paperIsNoVote: said('这还不是投票：请填好选票，在截止前交回。用手机投了票，就不用再填。', 'This is no vote yet: hand the paper back before the end. If you vote by phone, you need not.'),
@@ -29,7 +29,7 @@ const note = computed(() => {
     <p class="request-head">
       <b class="grow">{{ say(words.title) }}</b>{{ ' ' }}<span class="tag" :class="words.tone">{{ say(words.tag) }}</span>
     </p>
-    <p class="soft small" lang="zh-CN">{{ flat }}</p>
+    <p v-if="flat" class="soft small" lang="zh-CN">{{ flat }}</p>
     <p><b>{{ say(words.line) }}</b></p>
     <p v-if="request.due" class="small">{{ say(T.due(short(deadline(request.due)))) }} {{ note && say(note) }}</p>
   </section>

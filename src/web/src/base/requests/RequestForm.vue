@@ -16,12 +16,17 @@ import ProblemNote from '../parts/ProblemNote.vue';
 import TextField from '../parts/TextField.vue';
 import { PAPER_MAY_SHOW } from '../secrecy.ts';
 import { isToldBySms } from '../sms-promise.ts';
-import { isRemote, type Way } from './request.ts';
+import { isPending, isRemote, type OwnRequest, type Way } from './request.ts';
 import RequestCard from './RequestCard.vue';
 import { keepTicket, loadKeptRequests, type KeptRequest } from './tickets.ts';
 import { CHOICES, listSteps, OFFICE, W } from './words.ts';
 
-const { poll, ways } = defineProps<{ poll: Schema<'PublicPoll'>; ways: readonly Way[] }>();
+const { poll, ways, ownRequests = [] } = defineProps<{
+  poll: Schema<'PublicPoll'>;
+  ways: readonly Way[];
+  /** Those of the owner who is signed in, which another phone may have made. */
+  ownRequests?: readonly OwnRequest[];
+}>();
 
 const choices = computed(() => ways.filter((way) => way !== 'sms' || poll.slip_by_sms).map((value) => ({ value, name: say(CHOICES[value]) })));
 const way = ref<Way | ''>(ways.length === 1 ? (ways[0] ?? '') : '');
@@ -30,7 +35,12 @@ const unit = ref(loadIdentity(poll.community).unit);
 const phone = ref('');
 const { sending, problem, wrong, send } = useForm();
 
-const kept = ask(() => loadKeptRequests(poll.id, ways));
+const kept = ask(async (): Promise<KeptRequest[]> => {
+  const ofPhone = await loadKeptRequests(poll.id, ways);
+  if (ofPhone.some(({ request }) => isPending(request))) return ofPhone;
+  const pending = ownRequests.filter((request) => request.poll === poll.id && ways.includes(request.way) && isPending(request));
+  return pending.length > 0 ? pending.map((request) => ({ flat: '', request })) : ofPhone;
+});
 const created = shallowRef<KeptRequest>();
 const asksAgain = ref(false);
 const shown = computed(() => (asksAgain.value ? [] : created.value ? [created.value] : (kept.value ?? [])));

@@ -26,12 +26,18 @@ const TITLES: Readonly<Record<Way, Said>> = {
 
 const ENDS: Readonly<Record<Exclude<OwnRequest['state'], 'waiting' | 'ready'>, Omit<RequestWords, 'title'>>> = {
   delivered: { tag: said('已送到', 'Delivered'), tone: 'good', line: said('投票时扫这张通知单。投没投过，这里不显示。', 'Scan that slip to vote. Whether you have voted is not shown here.') },
-  sent: { tag: said('已发短信', 'Sent'), tone: 'good', line: said('通知单发到了名册上的手机，请照短信投票。', 'It went to the phone on the roll. Follow the message.') },
-  closed: { tag: said('已办结', 'Closed'), tone: 'good', line: said('没有办好的话，请再申请一次，或打电话。', 'If you still need it, ask again or call.') },
+  sent: { tag: said('已发短信', 'Sent'), tone: 'good', line: said('通知单发到了名册上原来的手机号，请照短信投票。换了号码收不到的，请再申请邮寄或委托。', 'It went to the number that was on the roll. Follow the message. If that number is gone, ask again for post or a proxy.') },
+  // It looks the same whether paper was handed over or not, so it must not look like a success.
+  closed: {
+    tag: said('申请已结束', 'Closed'),
+    tone: '',
+    line: said('可能已经发出，也可能没有办。没有收到的话，请打电话问，或再申请一次。', 'It may have been sent, or not. If you have received nothing, call or ask again.'),
+  },
   expired: { tag: said('已结束', 'Over'), tone: '', line: said('这次投票已经结束。', 'The voting is over.') },
 };
 
 export const isRemote = (way: Way): boolean => way !== 'slip' && way !== 'paper';
+export const isPending = ({ state }: OwnRequest): boolean => state === 'waiting' || state === 'ready';
 
 /** 今天, 明天 or the date. */
 function nameDay(due: string): Said {

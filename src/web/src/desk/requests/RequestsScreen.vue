@@ -3,8 +3,7 @@
 import { Mail, QrCode } from 'lucide';
 import { computed, ref } from 'vue';
 import { RouterLink } from 'vue-router';
-import { said, type Said } from '../../audit/said.ts';
-import type { RowOf } from '../../base/asked.ts';
+import { said } from '../../audit/said.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -19,8 +18,7 @@ import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import { loadWork, usePlace } from '../work.ts';
 import CallbackList from './CallbackList.vue';
-
-type VoterRequest = RowOf<'/api/v1/communities/{community}/polls/{poll}/voter-requests'>;
+import { describeDue, UNPROVEN, WAYS, type VoterRequest } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
 const path = { community, poll };
@@ -31,6 +29,11 @@ const takesRequests = computed(() => ['announced', 'open'].includes(place.poll.v
 
 /** Counts the changes, so that the list is read again after each. */
 const changes = ref(0);
+/** The request that is about to be closed, which cannot be undone. */
+const closingId = ref<string>();
+function toggleClosing({ id }: VoterRequest): void {
+  closingId.value = closingId.value === id ? undefined : id;
+}
 const { sending, problem, send } = useForm();
 const finish = (request: VoterRequest): Promise<void> =>
   send(async () => {
@@ -51,19 +54,13 @@ const T = {
     'From the announcement until the voting ends, owners can ask on their phones for a paper ballot or a new slip. Outside of that time no request waits.',
   ),
   find: said('房号', 'Flat'),
-  due: ({ zh, en }: Said): Said => said(`已告诉业主：${zh} 前办`, `The owner was told: by ${en}`),
-  unproven: said('只填了房号，不一定是本人。请先向业主核实。', 'Only the flat was typed in, by anybody. Ask the owner first.'),
   open: said('去办理', 'Open the flat'),
   finish: said('不用再办', 'Nothing more to do'),
+  finishWarning: said('结束以后不能恢复，也不会发出通知单或选票。请先和业主说好。', 'This cannot be undone, and gives out no slip or ballot. Agree it with the owner first.'),
+  finishSure: said('确定结束', 'Close the request'),
+  keep: said('不结束', 'Keep it'),
   finished: said('申请已结束', 'The request is closed'),
   none: said('没有等着办的申请。', 'No request waits.'),
-};
-const WAYS: Readonly<Record<VoterRequest['ways'][number], Said>> = {
-  slip: said('要补一张通知单', 'asks for a new slip'),
-  paper: said('要纸质选票', 'asks for a paper ballot'),
-  sms: said('人在外地，要短信通知单', 'is away, and asks for a slip by SMS'),
-  post: said('人在外地，要邮寄纸质选票', 'is away, and asks for a paper ballot by post'),
-  proxy: said('人在外地，要委托别人', 'is away, and wants to name a proxy'),
 };
 </script>
 
@@ -85,12 +82,16 @@ const WAYS: Readonly<Record<VoterRequest['ways'][number], Said>> = {
           <div class="grow">
             <strong>{{ say(room(request)) }} <span lang="zh-CN">{{ request.name }}</span></strong>
             <p>{{ request.ways.map((way) => say(WAYS[way])).join(' · ') }} · {{ say(moment(request.since)) }}</p>
-            <p>{{ say(T.due(moment(request.due))) }}</p>
+            <p>{{ say(describeDue(moment(request.due))) }}</p>
             <CallbackList v-if="request.ways.some((way) => way !== request.wants)" :community="community" :poll="poll" :request="request.id" />
-            <strong v-if="!request.with_slip" class="is-warn small">{{ say(T.unproven) }}</strong>
+            <strong v-if="!request.with_slip" class="is-warn small">{{ say(UNPROVEN) }}</strong>
+            <div v-if="closingId === request.id" class="panel warn" role="alert">
+              <p>{{ say(T.finishWarning) }}</p>
+              <button type="button" class="small-button" :disabled="sending" @click="finish(request)">{{ say(T.finishSure) }}</button>
+            </div>
           </div>
-          <RouterLink class="small-button" :to="linkToFlat(community, request)">{{ say(T.open) }}</RouterLink>
-          <button type="button" class="small-button" :disabled="sending" @click="finish(request)">{{ say(T.finish) }}</button>
+          <RouterLink class="small-button" :to="{ path: linkToFlat(community, request), query: { asked: poll } }">{{ say(T.open) }}</RouterLink>
+          <button type="button" class="small-button" @click="toggleClosing(request)">{{ say(closingId === request.id ? T.keep : T.finish) }}</button>
         </li>
       </ul>
     </template>

@@ -21,6 +21,8 @@ const { community, poll, slip } = defineProps<{
   community: string;
   poll: Schema<'VoterInPoll'>;
   slip: Slip;
+  /** The owner has asked for paper, so a new slip is not the main thing to do. */
+  wantsPaper?: boolean;
 }>();
 /** Whether somebody else makes the credentials, and so prints the slips. */
 const byAuthority = poll.made_by === 'authority';
@@ -111,7 +113,7 @@ const hand = (serial: string): Promise<void> =>
   <ProblemNote v-if="problem" :problem="problem" @again="print" />
   <div class="actions">
     <button v-if="sheet" type="button" class="button main" @click="print">{{ say(F.print) }}</button>
-    <button type="button" class="button" :class="{ main: !sheet }" @click="open = 'replace'">{{ say(F.replace) }}</button>
+    <button type="button" class="button" :class="{ main: !sheet && !wantsPaper }" @click="open = 'replace'">{{ say(F.replace) }}</button>
     <button v-if="!byAuthority && !service.sms?.codes_only" type="button" class="button" @click="open = 'send'">{{ say(F.send) }}</button>
     <button v-if="poll.state === 'open' && slip.state !== 'void'" type="button" class="button danger" @click="open = 'void'">{{ say(F.void) }}</button>
   </div>

@@ -1,9 +1,13 @@
 <script setup lang="ts">
 /** The slip of a flat's owner in one poll: where it is, and who brought it. */
-import type { Schema } from '../../base/asked.ts';
+import { computed } from 'vue';
+import { useRoute } from 'vue-router';
+import { ask, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
+import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
+import FlatRequest from '../requests/FlatRequest.vue';
 import type { Role } from '../screen.ts';
 import { addressOf } from './flats.ts';
 import PaperPart from './PaperPart.vue';
@@ -20,6 +24,18 @@ const { community, poll, flat, roles } = defineProps<{
 defineEmits<{ changed: [] }>();
 /** Canvassers see only the slips of their buildings. */
 const seesAll = roles.some((role) => role !== 'canvasser' && role !== 'operator');
+
+// Only for those who come from 业主申请, which not every role may read. It is read once, so that its steps stay after the first is done.
+const isAsked = useRoute().query['asked'] === poll.poll;
+const requestsQuery = ask(async () => {
+  const { slip } = poll;
+  if (!isAsked || !slip) return [];
+  const params = { path: { community, poll: poll.poll }, query: { q: slip.room, limit: 200 } };
+  const { items } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/voter-requests', { params }));
+  return items.filter(({ number }) => number === slip.number);
+});
+const requests = computed(() => requestsQuery.value ?? []);
+const wantsOnlyPaper = computed(() => requests.value.length > 0 && requests.value.every(({ wants }) => wants === 'paper'));
 </script>
 
 <template>
@@ -27,6 +43,15 @@ const seesAll = roles.some((role) => role !== 'canvasser' && role !== 'operator'
     <h2>{{ say(F.slipInFull) }} <small lang="zh-CN">{{ poll.title }}</small></h2>
     <p v-if="!poll.slip">{{ say(seesAll ? F.noVote : F.elsewhere) }}</p>
     <template v-else>
+      <FlatRequest
+        v-for="request in requests"
+        :key="request.id"
+        :community="community"
+        :poll="poll.poll"
+        :request="request"
+        :is-teller="poll.papers !== undefined"
+        :sees-staff="seesAll"
+      />
       <p>
         <strong>{{ say(SLIPS[poll.slip.state]) }}</strong>
         <template v-if="poll.slip.room !== addressOf(flat)">
@@ -39,6 +64,7 @@ const seesAll = roles.some((role) => role !== 'canvasser' && role !== 'operator'
         :community="community"
         :poll="poll"
         :slip="poll.slip"
+        :wants-paper="wantsOnlyPaper"
         @changed="$emit('changed')"
       />
       <p v-else-if="poll.state !== 'closed'" class="soft">{{ say(F.chairOnly) }}</p>

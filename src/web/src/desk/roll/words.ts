@@ -34,7 +34,7 @@ export const PURPOSES = [
 export const SLIPS: Readonly<Record<SlipState, Said>> = {
   waiting: said('没有送达记录', 'No delivery on record'),
   handed_over: said('已经送到', 'Delivered'),
-  sent: said('已经用短信发给业主', 'Sent by SMS'),
+  sent: said('已经用短信发到锁定名册时的手机号', 'Sent by SMS, to the number on the frozen roll'),
   not_sent: said('短信没有发出去：请补一张', 'The SMS failed: replace the slip'),
   void: said('已经作废，还没有补', 'Void, and not replaced yet'),
 };
@@ -170,8 +170,8 @@ export const F = {
   chairOnly: said('通知单丢了？请组长在这里补一张。', 'Is the slip lost? The chair can replace it here.'),
   replace: said('补一张通知单', 'Replace the slip'),
   replaceNote: said(
-    '旧通知单马上作废，谁拿着都不能再用。新的现在就打印，当面交给业主。',
-    'The old slip is void at once, in anybody’s hands. Print the new one now and hand it to the owner.',
+    '旧通知单马上作废，谁拿着都不能再用。新的现在就打印，当面交给业主，或者请楼栋长送上门。',
+    'The old slip is void at once, in anybody’s hands. Print the new one now, and hand it to the owner or have the canvasser bring it.',
   ),
   replaceByAuthority: said(
     '旧通知单马上作废。新的由资格码制作方打印，请通知他们。',
@@ -184,12 +184,12 @@ export const F = {
   handedTold: said('已记下：通知单当面交给了本人', 'Recorded: the owner has the slip'),
   send: said('用短信发通知单', 'Send it by SMS'),
   sendNote: said(
-    '业主不在小区时用。新编号发到名册上登记的手机，旧通知单马上作废。晚上 9 点到早上 8 点不发短信，会等到早上。',
-    'For owners who are away. A new serial goes to the phone number on the roll, and the old slip is void at once. Between 21:00 and 08:00 the message waits until the morning.',
+    '业主不在小区时用。只发到这次投票锁定名册时的手机号：业主后来换了号码的收不到，请改用纸质选票。旧通知单马上作废。晚上 9 点到早上 8 点不发短信，会等到早上。',
+    'For owners who are away. A new serial goes to the number that the roll had when it was frozen for this vote; an owner whose number changed later needs paper. The old slip is void at once. Between 21:00 and 08:00 the message waits until the morning.',
   ),
   sendNoteWithoutLink: said(
-    '业主不在小区时用。新编号发到名册上登记的手机，旧通知单马上作废；夜里的短信等到早上 8 点发。短信里没有网址：请另外把公开页发给业主，让业主点“我收到的是短信”。',
-    'For owners who are away. A new serial goes to the phone number on the roll, at night not before 08:00, and the old slip is void at once. The message has no link: send the owner the public page, where they choose “I got a text message”.',
+    '业主不在小区时用。只发到这次投票锁定名册时的手机号：业主后来换了号码的收不到，请改用纸质选票。旧通知单马上作废；夜里的短信等到早上 8 点发。短信里没有网址：请另外把公开页发给业主，让业主点“我收到的是短信”。',
+    'For owners who are away. A new serial goes to the number that the roll had when it was frozen for this vote; an owner whose number changed later needs paper. The old slip is void at once, and at night the message waits until 08:00. The message has no link: send the owner the public page, where they choose “I got a text message”.',
   ),
   postInstead: said('通知单不能用短信发；业主不在小区的，请打印后寄去。', 'A slip cannot go by SMS; print it and post it to an owner who is away.'),
   sendTold: said('通知单已经交给短信发送', 'The slip goes out by SMS'),

@@ -26,7 +26,7 @@ function describeDay({ state, list, replies, due, first_due: firstDue, withdrawn
     return say(said(`原定${first.zh}，改为${moved.zh}`, `first due ${first.en}, moved to ${moved.en}`));
   }
   const { zh, en } = short(dayNamed(due));
-  return say(said(`${zh}前`, `by ${en}`));
+  return say(said(`${zh}前答复`, `answer by ${en}`));
 }
 </script>
 

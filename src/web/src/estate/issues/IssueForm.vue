@@ -41,6 +41,7 @@ function removePhoto(url: string): void {
 }
 onBeforeUnmount(() => photos.value.forEach(({ url }) => removePhoto(url)));
 
+const heading = useTemplateRef<HTMLElement>('heading');
 const createdIssue = shallowRef<Schema<'RaisedIssue'>>();
 async function createIssue(): Promise<Schema<'RaisedIssue'>> {
   const created = await sender.send(statement, (written, headers) => {
@@ -51,6 +52,8 @@ async function createIssue(): Promise<Schema<'RaisedIssue'>> {
   // An owner finds it by signing in, and the phone may be a borrowed one.
   if (!sender.owner) rememberMyIssue(community, created.number);
   createdIssue.value = created;
+  // The button had the focus, and is about to go.
+  heading.value?.focus({ preventScroll: true });
   window.scrollTo(0, 0);
   return created;
 }
@@ -71,12 +74,14 @@ async function remindOrSubmit(): Promise<void> {
   if (list || sharedDetails.value.length > 0 || isReminderShown.value) return submit();
   isReminderShown.value = true;
   await nextTick();
-  reminder.value?.scrollIntoView({ block: 'center' });
+  // Only to the end of the form: any further, and the button would move from under the finger.
+  const form = reminder.value?.closest('form');
+  if (form) scrollBy(0, form.getBoundingClientRect().bottom - innerHeight);
 }
 </script>
 
 <template>
-  <h1 tabindex="-1">{{ say(words.heading) }}</h1>
+  <h1 ref="heading" tabindex="-1">{{ say(words.heading) }}</h1>
   <div v-if="createdIssue" class="card" role="status">
     <div class="row lead"
       ><span class="tile solid"><AppIcon :icon="Check" /></span><h2 class="grow">{{ say(W.taken) }}</h2></div

@@ -11,6 +11,7 @@ import { isRunning, toNamedList, type NamedList } from '../lists/list.ts';
 import { findHome } from '../me/home.ts';
 import type { Thing } from '../me/thing.ts';
 import ThingRow from '../me/ThingRow.vue';
+import { loadRequestsOfPhone, toPendingThings } from '../ways/pending.ts';
 import { toListThing } from './list-things.ts';
 import { toPollThings } from './states.ts';
 
@@ -19,6 +20,7 @@ const { estate, isFirstScreen } = defineProps<{ estate: Estate; isFirstScreen?: 
 const listsQuery = ask(async () => (await fetchJson(path('lists'), { fresh: true })).items.map(toNamedList));
 // Without an answer the rows only lack what the owner has chosen.
 const homeQuery = ask(findHome);
+const requestsQuery = ask(() => loadRequestsOfPhone(estate));
 
 function listThings(isWanted: (list: NamedList) => boolean): Thing[] {
   const ownLists = new Map(homeQuery.value?.lists.map((own) => [own.id, own]));
@@ -26,6 +28,7 @@ function listThings(isWanted: (list: NamedList) => boolean): Thing[] {
 }
 
 const running = computed(() => [
+  ...toPendingThings(isFirstScreen ? [...(homeQuery.value?.requests ?? []), ...(requestsQuery.value ?? [])] : []),
   ...toPollThings(listOpenPolls(estate).slice(isFirstScreen ? 1 : 0)),
   ...listThings((list) => list.takes_lines),
   ...toPollThings(estate.polls.filter(({ state }) => state !== 'open')),

@@ -6,14 +6,20 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { titleOf } from '../../base/poll-title.ts';
 import type { Way } from '../../base/requests/request.ts';
 import RequestForm from '../../base/requests/RequestForm.vue';
+import { findHome } from '../me/home.ts';
 
 const { poll, ways } = defineProps<{ poll: string; ways: readonly Way[] }>();
-const pollQuery = ask(() => fetchJson(`polls/${encodeURIComponent(poll)}`, { fresh: true }));
+const pollQuery = ask(async () => {
+  // The form needs no sign-in, so it must not fail with one.
+  const homeAnswer = findHome().catch(() => undefined);
+  const publicPoll = await fetchJson(`polls/${encodeURIComponent(poll)}`, { fresh: true });
+  return { publicPoll, ownRequests: (await homeAnswer)?.requests ?? [] };
+});
 </script>
 
 <template>
   <AskedPart v-slot="{ value }" :asked="pollQuery">
-    <p class="small soft" lang="zh-CN">{{ titleOf(value) }}</p>
-    <RequestForm :poll="value" :ways="ways"><slot /></RequestForm>
+    <p class="small soft" lang="zh-CN">{{ titleOf(value.publicPoll) }}</p>
+    <RequestForm :poll="value.publicPoll" :ways="ways" :own-requests="value.ownRequests"><slot /></RequestForm>
   </AskedPart>
 </template>

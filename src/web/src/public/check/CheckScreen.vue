@@ -54,7 +54,8 @@ async function run(attempt: () => Promise<void>): Promise<void> {
   await nextTick();
   if (isMistyped.value) return document.querySelector<HTMLElement>('[aria-invalid]')?.focus();
   window.scrollTo(0, 0);
-  verdict.value?.focus();
+  // The focus announces the verdict. A live region would have all of it read a second time.
+  (verdict.value?.querySelector<HTMLElement>('h2[tabindex]') ?? verdict.value)?.focus();
 }
 
 async function checkWhole(whole: string): Promise<void> {
@@ -99,8 +100,8 @@ if (more) void byTracker();
 </script>
 
 <template>
-  <div ref="verdict" tabindex="-1" role="status">
-    <p v-if="checking">{{ say(W.checking) }}</p>
+  <div ref="verdict" tabindex="-1">
+    <p v-if="checking" role="status">{{ say(W.checking) }}</p>
     <ProblemNote v-if="problem" :problem="problem" @again="last()" />
     <LossNote v-if="missing || checked?.verdict === 'bad'" :poll="poll" />
     <div v-if="missing" class="panel warn"><p><b>{{ say(W.missing) }}</b></p><p class="small">{{ say(W.missingNext) }}</p></div>

@@ -31,7 +31,7 @@ const SIGNS = {
   <div class="card">
     <div class="row lead">
       <span class="tile" :class="SIGNS[checked.verdict].tone"><AppIcon :icon="SIGNS[checked.verdict].icon" /></span>
-      <h2 class="grow">{{ say(W[checked.verdict]) }}</h2>
+      <h2 class="grow" tabindex="-1">{{ say(W[checked.verdict]) }}</h2>
     </div>
     <p v-for="(words, index) in checked.later" :key="index" class="note warn"><AppIcon :icon="TriangleAlert" /><b class="grow">{{ say(words) }}</b></p>
     <dl v-if="checked.receipt" class="facts">

@@ -1,0 +1,49 @@
+<script setup lang="ts">
+/** An owner's request on the page of their flat: what was promised, and who has to do what. */
+import { computed } from 'vue';
+import { said, type Said } from '../../audit/said.ts';
+import { ask } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import { moment } from '../calendar.ts';
+import { readServing } from '../people/staff.ts';
+import CallbackList from './CallbackList.vue';
+import { describeDue, UNPROVEN, WAYS, type VoterRequest } from './words.ts';
+
+const { community, poll, request, isTeller, seesStaff } = defineProps<{
+  community: string;
+  poll: string;
+  request: VoterRequest;
+  isTeller: boolean;
+  seesStaff: boolean;
+}>();
+
+const T = {
+  asked: said('业主申请：', 'The owner '),
+  slip: said('补好、打印以后，交给这一栋的楼栋长送上门。', 'Once the new slip is printed, give it to the building’s canvasser, who brings it.'),
+  issue: said('不用补通知单。请在下面点“给一张纸质选票”。', 'No new slip is needed. Give a paper ballot below.'),
+  onlyTellers: said(
+    '不用补通知单。纸质选票只有计票人能发：请计票人登录，在“业主申请”里点这一户的“去办理”。',
+    'No new slip is needed. Only tellers give out paper ballots: ask one to sign in and open this flat from the owners’ requests.',
+  ),
+  tellers: (names: readonly string[]): Said => said(`计票人：${names.join('、')}`, `Tellers: ${names.join(', ')}`),
+  address: said('邮寄地址在电话里问清，直接写在信封上，不用存进系统。', 'Ask for the address on the phone and write it on the envelope. It is not stored.'),
+};
+
+const servingQuery = ask(async () => (request.wants === 'paper' && !isTeller && seesStaff ? await readServing(community, poll) : []));
+const tellers = computed(() => (servingQuery.value ?? []).filter(({ role }) => role === 'teller').map(({ name }) => name));
+</script>
+
+<template>
+  <div class="panel warn">
+    <p>
+      <strong>{{ say(T.asked) }}{{ request.ways.map((way) => say(WAYS[way])).join(' · ') }}</strong>
+    </p>
+    <p>{{ say(describeDue(moment(request.due))) }}</p>
+    <p v-if="!request.with_slip">{{ say(UNPROVEN) }}</p>
+    <p v-if="request.ways.includes('slip')">{{ say(T.slip) }}</p>
+    <p v-if="request.wants === 'paper'">{{ say(isTeller ? T.issue : T.onlyTellers) }}</p>
+    <p v-if="tellers.length > 0">{{ say(T.tellers(tellers)) }}</p>
+    <p v-if="request.ways.includes('post')">{{ say(T.address) }}</p>
+  </div>
+  <CallbackList v-if="request.ways.some((way) => way !== request.wants)" :community="community" :poll="poll" :request="request.id" />
+</template>
