@@ -61,7 +61,7 @@ const T = {
   sendCode: said('发验证码', 'Send the code'),
   enterCode: said('请填短信验证码', 'Enter the code from the SMS'),
   change: said('修改', 'Change'),
-  onlyIfOnRoll: said('和名册对得上，才会收到短信', 'An SMS comes only if this matches the roll'),
+  onlyIfOnRoll: said('和名册对得上，才发到名册上的手机', 'If this matches the roll, an SMS goes to the number on it'),
   next: said('下一步', 'Next'),
 };
 /** If the owner goes back and forward again within this time, no new code is sent. */

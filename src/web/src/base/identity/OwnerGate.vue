@@ -99,7 +99,10 @@ watch(
 
 <template>
   <p v-if="isRenewing || (session.isLoading && !owner)" class="soft" role="status">{{ say(W.waiting) }}</p>
-  <slot v-else-if="owner" :key="owner.id" v-bind="{ pass: owner.pass, name: owner.name, flat: owner.unit, hasCode: owner.hasCode, leave }" />
+  <template v-else-if="owner" :key="owner.id">
+    <!-- An attribute `name` would choose the slot. -->
+    <slot v-bind="{ pass: owner.pass, name: owner.name, flat: owner.unit, hasCode: owner.hasCode, leave }" />
+  </template>
   <OwnerChoice v-else-if="!session.owner && session.remembered.length > 0 && !options.isAdding" :owners="session.remembered" @choose="session.choose" @add="options.isAdding = true">
     <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{ say(describeEnd(ended)) }}</p>
   </OwnerChoice>

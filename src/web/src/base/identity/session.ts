@@ -108,7 +108,7 @@ function createSession(community: string): Session {
   const leave = (body: { id: string; everywhere?: boolean }, pass = '') =>
     fetchJson(`${route}/leave`, { body, withCookies: true, headers: { 'Yepiao-Secret': pass } });
 
-  return reactive({
+  const session = reactive({
     owner,
     remembered: rememberedOwners,
     ended,
@@ -145,6 +145,7 @@ function createSession(community: string): Session {
       choose();
     },
   });
+  return session;
 }
 
 const sessions = new Map<string, Session>();
