@@ -56,7 +56,9 @@ function listStepsOf(chosen: Way | ''): string[] {
 }
 const nextSteps = computed(() => {
   const request = shown.value[0]?.request;
-  return request && ['waiting', 'closed'].includes(request.state) ? listStepsOf(request.way) : [];
+  if (request?.state === 'waiting') return { heading: W.whoDoesWhat, steps: listStepsOf(request.way) };
+  // The staff will do no more, but a ballot may be in the post.
+  return request?.state === 'closed' && request.way === 'post' ? { heading: W.ifBallotCame, steps: listStepsOf('post').slice(1) } : undefined;
 });
 
 const submit = (): Promise<void> =>
@@ -85,10 +87,10 @@ async function askAgain(): Promise<void> {
       <h2 v-if="created">{{ say(W.taken) }}</h2>
       <RequestCard v-for="{ flat, request } in shown" :key="`${flat}/${request.way}`" :flat="flat" :request="request" />
     </div>
-    <template v-if="nextSteps.length > 0">
-      <h2>{{ say(W.whoDoesWhat) }}</h2>
+    <template v-if="nextSteps && nextSteps.steps.length > 0">
+      <h2>{{ say(nextSteps.heading) }}</h2>
       <ol class="request-steps">
-        <li v-for="step in nextSteps" :key="step">{{ step }}</li>
+        <li v-for="step in nextSteps.steps" :key="step">{{ step }}</li>
       </ol>
     </template>
     <p v-if="shown[0]?.request.due" class="small soft">{{ say(W.lookAgain) }}</p>

@@ -10,6 +10,7 @@ export const W = {
   send: said('告诉工作人员', 'Tell the staff'),
   taken: said('工作人员已经收到', 'The staff have your request'),
   whoDoesWhat: said('接下来怎么办', 'What comes next'),
+  ifBallotCame: said('如果收到了选票', 'If a ballot reaches you'),
   lookAgain: said('办到哪一步，用这部手机再打开这一页就能看到。', 'Open this page again on this phone to see how far it is.'),
   toldBySms: said('办好以后，会发短信告诉您。', 'An SMS will tell you when it is done.'),
   askAgain: said('再申请一次', 'Ask again'),

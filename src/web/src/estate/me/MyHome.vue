@@ -57,11 +57,12 @@ const describeChange = ({ zh, en }: Said): Said =>
           >{{ ' ' }}
           <span v-if="poll.closes" class="soft">{{ say(left(poll.closes, serviceNow())) }}</span>
         </p>
-        <p class="soft">{{ say(T.ballotNotShown) }}</p>
+        <p :id="`not-shown-${poll.id}`" class="soft">{{ say(T.ballotNotShown) }}</p>
         <div class="pair">
-          <a class="button main" :href="`/p/${poll.id}#/vote`">{{ say(W.vote) }}</a>
+          <a class="button main" :href="`/p/${poll.id}#/vote`" :aria-describedby="`not-shown-${poll.id} voted-${poll.id}`">{{ say(W.vote) }}</a>
           <a class="button" :href="`/p/${poll.id}#/check`">{{ say(W.checkBallot) }}</a>
         </div>
+        <p :id="`voted-${poll.id}`" class="soft">{{ say(T.noSecondVote) }}</p>
       </div>
       <ThingRow v-for="thing in waiting" :key="thing.href ?? ''" :thing="thing" />
       <div v-if="openPolls.length + waiting.length === 0">{{ say(T.nothingWaits) }}</div>

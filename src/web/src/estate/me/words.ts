@@ -9,6 +9,7 @@ export const T = {
   signOutAllHint: said('手机丢了，或借过别人的手机', 'If a phone was lost or borrowed'),
   waiting: said('等我办的', 'Waiting for me'),
   nothingWaits: said('现在没有要您办的事。', 'Nothing waits for you now.'),
+  noSecondVote: said('已经投过的，不用再投。', 'If you have voted, there is nothing more to do.'),
   ballotNotShown: said('投没投过，这里不显示', 'Whether you have voted is not shown here'),
   flats: said('我的房屋', 'My flats'),
   correct: said('更正', 'Correct'),
