@@ -19,9 +19,14 @@ function fill(fields: Fields, told: Fields): void {
   }
 }
 
+const toKey = (name: string): string => `yepiao.draft.${location.pathname}.${name}`;
+
+/** Forgets the draft of a form that is not shown. */
+export const forgetDraft = (name: string): void => forget(toKey(name));
+
 /** Fills a reactive object with what this tab holds under a name, and keeps each change of it. Returns what forgets it. */
 export function keepDraft(name: string, fields: object): () => void {
-  const key = `yepiao.draft.${location.pathname}.${name}`;
+  const key = toKey(name);
   try {
     const kept = JSON.parse(remembered(key) ?? '{}') as { at?: number; fields?: Fields };
     const age = Date.now() - (kept.at ?? 0);

@@ -67,9 +67,10 @@ onMounted(() => {
   if (fields.value || !looked.claim.is_phone_change || !PHONE_ONLY || !possible(PHONE_ONLY)) return;
   Object.assign(fields, { value: PHONE_ONLY.value, answer: PHONE_ONLY.answer.zh });
 });
+const isPhoneChange = computed(() => looked.claim.is_phone_change && fields.value === 'contact');
 const sendLabel = computed(() => {
   if (rejects.value) return D.sendReject;
-  return looked.claim.is_phone_change && fields.value === 'contact' ? D.sendPhoneChange : D.sendConfirm;
+  return isPhoneChange.value ? D.sendPhoneChange : D.sendConfirm;
 });
 
 const place = usePlace();
@@ -150,9 +151,11 @@ const decide = (): Promise<void> =>
         :wrong="wrong"
       />
       <TextField v-model="fields.answer" :label="say(D.answer)" :lines="2" :most="500" :wrong="wrong['answer']" />
-      <p class="panel warn">{{ consequences.map(say).join(' ') }}</p>
+      <p v-if="!isPhoneChange" class="panel warn">{{ consequences.map(say).join(' ') }}</p>
       <PhoneChangeNote v-if="!rejects" />
       <div class="kept">
+        <!-- The button is ready from the start, so its warning has to be in sight with it. -->
+        <p v-if="isPhoneChange" class="panel warn">{{ consequences.map(say).join(' ') }}</p>
         <FormProblem :problem="problem" />
         <button type="submit" class="button" :class="rejects ? 'danger' : 'main'" :disabled="sending">{{ say(sendLabel) }}</button>
       </div>

@@ -4,7 +4,7 @@ import { Camera, Check } from 'lucide';
 import { reactive, ref, shallowReactive } from 'vue';
 import { said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
-import { keepDraft } from '../../base/draft.ts';
+import { forgetDraft, keepDraft } from '../../base/draft.ts';
 import { room } from '../../base/figures.ts';
 import { useForm, type Form } from '../../base/form.ts';
 import FlatField from '../../base/identity/FlatField.vue';
@@ -89,6 +89,8 @@ async function file(key: Form['key']): Promise<void> {
   // The next screen lists the photos that arrived, and takes more.
   for (const photo of photos.values()) await attachFile(kept, await prepared(photo)).catch(() => undefined);
   forget();
+  // A sign-in that was left half done would go on waiting for the code that went to the old number.
+  forgetDraft('owner');
   emit('made', kept);
 }
 
