@@ -10,7 +10,12 @@ const election = (verdict: string, elected: number): Outcome => ({ type: 'commit
 
 describe('the verdict', () => {
   it.each<[Outcome[], string, string, string]>([
-    [[election('complete', 7), matter('carried'), matter('carried'), matter('no_decision')], 'good', '表决有效：7 人当选，2 项通过', '1 项未形成决定：同意的不够，不能实施。'],
+    [
+      [election('complete', 7), matter('carried'), matter('carried'), matter('no_decision')],
+      'good',
+      '表决有效：7 人当选，2 项通过',
+      '1 项未形成决定：同意的不够，不能实施。',
+    ],
     [[election('too_few_took_part', 0), matter('too_few_took_part')], 'warn', '参与不足，没有形成有效决定', '这次没有达到'],
     [[election('too_few_elected', 0), matter('carried')], 'warn', '表决有效：业主委员会未能产生，1 项通过', '不足最低人数'],
     [[election('tied', 6)], 'warn', '表决有效：6 人当选', '有 1 席得票相同'],

@@ -62,7 +62,11 @@ async function enterPaper(page: Page, flat: string, fill: () => Promise<unknown>
   await page.getByLabel('照片或扫描件').setInputFiles(SCAN);
   await press(page, '录入，接着录下一张');
   // In the status alone: the whole form also matches, with the last flat's status above this flat's name.
-  await page.getByRole('dialog').getByRole('status').getByText(new RegExp(`已录入：.*${flat.slice(-3)}`)).waitFor();
+  await page
+    .getByRole('dialog')
+    .getByRole('status')
+    .getByText(new RegExp(`已录入：.*${flat.slice(-3)}`))
+    .waitFor();
 }
 
 async function close(page: Page): Promise<void> {

@@ -338,6 +338,8 @@ itOn('SQLite', 'one SMS is enough for a survey, a comment, an issue and its answ
   await tap(phone, '下一步');
   await phone.getByText('您家预计出').waitFor();
   expect(await phone.innerText('main')).toMatch(/加装电梯，您同意吗？\s+您家预计出\s+6 万元\s+总价 48 万元[^]*同意[^]*通过的条件/);
+  // A real service has no banner about its clock.
+  await phone.locator('.phone-head').evaluate((head) => head.scrollIntoView());
   expect(await inSight(phone.locator('.choice'))).toBe(3);
   await lookTwice(phone, 'price');
   await tap(phone, `以${owner.name}的名义投出`);

@@ -16,6 +16,8 @@ const { list, input, name } = defineProps<{
   /** Who acts. Without a name, the button leads to the identity step. */
   name: string | undefined;
   isChange?: boolean;
+  /** The owner has pressed a button before the identity step, and may believe that it is done. */
+  isResumed?: boolean;
 }>();
 const emit = defineEmits<{ send: []; cancel: [] }>();
 
@@ -49,6 +51,7 @@ function submit(): void {
     <FormProblem :problem="form.problem.value" />
     <div class="foot" :class="{ two: isChange }">
       <p v-if="complaint" class="panel bad" role="alert">{{ say(complaint) }}</p>
+      <p v-else-if="isResumed" class="reminder small is-warn centre" role="status"><b>{{ say(T.notSentYet) }}</b></p>
       <button v-if="isChange" type="button" class="button" @click="emit('cancel')">{{ say(T.cancel) }}</button>
       <button type="submit" class="button main" :disabled="form.sending.value">{{ say(name ? nameSending(list.purpose, name) : T.toIdentity) }}</button>
     </div>

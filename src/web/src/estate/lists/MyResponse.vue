@@ -121,6 +121,7 @@ function startEditing(): void {
       :form="form"
       :name="name"
       :is-change="hasResponded"
+      :is-resumed="hasInput && !hasResponded && !value.line"
       @send="saveResponse(toResponseBody(input))"
       @cancel="stopEditing"
     >
@@ -157,7 +158,9 @@ function startEditing(): void {
       <div v-if="step === 'withdraw'" class="foot two">
         <p class="panel warn" role="alert">{{ say(T.withdrawWarning) }}</p>
         <button type="button" class="button" @click="chosenAction = undefined">{{ say(T.cancel) }}</button>
-        <button type="button" class="button danger" :disabled="form.sending.value" @click="saveResponse({ withdraw: true })">{{ say(nameWithdrawing(name)) }}</button>
+        <button type="button" class="button danger" :disabled="form.sending.value" @click="saveResponse({ withdraw: true })">{{
+          say(nameWithdrawing(name))
+        }}</button>
       </div>
       <template v-else>
         <div v-if="mayAnswer" :class="{ pair: !takesComments }">

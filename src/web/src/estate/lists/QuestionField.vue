@@ -4,7 +4,7 @@ import { computed, useId } from 'vue';
 import { say } from '../../base/lang.ts';
 import { toOptions, type Choice } from './answers.ts';
 import type { NamedList } from './list.ts';
-import { optionLabel, T } from './words.ts';
+import { countOptions, optionLabel, T } from './words.ts';
 
 const { question, extraChoices = [] } = defineProps<{
   question: NamedList['questions'][number];
@@ -25,7 +25,9 @@ const ticked = computed({ get: () => toOptions(choice.value), set: (options) => 
 
 <template>
   <fieldset class="field">
-    <legend :class="{ unseen: isLabelHidden }">{{ label }}{{ question.multiple ? say(T.several) : '' }}</legend>
+    <legend :class="{ unseen: isLabelHidden }">{{ label }}{{ question.multiple ? say(T.several) : ''
+      }}<span v-if="question.options.length > 3" class="hint keep">{{ ' ' }}{{ say(countOptions(question.options.length)) }}</span></legend
+    >
     <label
       v-for="({ value, name }, index) in choices"
       :key="value"
@@ -34,7 +36,7 @@ const ticked = computed({ get: () => toOptions(choice.value), set: (options) => 
       :data-chosen="say(T.chosen)"
     >
       <input v-if="question.multiple" v-model="ticked" type="checkbox" :value="index" />
-      <input v-else v-model="choice" type="radio" :name="id" :value="value" required />
+      <input v-else v-model="choice" type="radio" :name="id" :value="value" />
       <span>{{ name }}</span>
     </label>
   </fieldset>

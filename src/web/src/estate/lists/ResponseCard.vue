@@ -11,7 +11,9 @@ defineProps<{ list: NamedList; line: RecordedResponse }>();
 <template>
   <section class="card">
     <p v-for="({ text }, question) in list.questions" :key="question"
-      ><span class="small soft" lang="zh-CN">{{ text }}</span><br /><b>{{ listChosen(list, line, question).map(say).join(' · ') || say(T.questionSkipped) }}</b></p
+      ><span class="small soft" lang="zh-CN">{{ text }}</span><br /><b>{{
+        listChosen(list, line, question).map(say).join(' · ') || say(T.questionSkipped)
+      }}</b></p
     >
     <p v-if="line.comment" class="panel small text" lang="zh-CN">{{ line.comment.text }}</p>
     <p class="small soft">{{ say(short((hasTimeOfDay(line.way) ? moment : day)(line.at))) }} · {{ say(CHANNEL_LABELS[line.way]) }}</p>

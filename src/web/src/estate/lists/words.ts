@@ -67,6 +67,7 @@ export const T = {
   toHome: said('回我家', 'My home'),
   toList: said('看原文和进展', 'The text, and how it stands'),
   alsoAtHome: said('以后在“我家”也找得到', 'You will also find it under “My home”'),
+  notSentYet: said('还没有提交，请点下面的按钮。', 'Not sent yet: press the button below.'),
   replacesEarlier: said('您家已经有一条记录。再提交一次，就以新的为准。', 'Your home already has an entry. If you send this, it counts in its place.'),
   fromRemembered: said('这一条来自记住的手机，没有另收验证码。', 'This entry came from a remembered phone, without a new code.'),
   addComment: said('再提一条', 'Add another'),
@@ -215,6 +216,8 @@ export function describeProvedFrom({ signed_end: end, published_at }: Pick<Named
 export const paragraphLabel = (number: number | undefined): Said => (number ? said(`第 ${number} 段`, `Paragraph ${number}`) : T.wholeDraft);
 
 export const listOptions = (options: readonly string[]): Said => said(`选项有“${options.join('”“')}”。`, `The options are “${options.join('”, “')}”.`);
+
+export const countOptions = (count: number): Said => said(`共 ${count} 个选项`, `${count} options`);
 
 export const warnOfSkippedQuestion = (number: number): Said =>
   said(`第 ${number} 题还没有选。不想答的话，请再点一次。`, `Question ${number} has no answer. To leave it out, press again.`);

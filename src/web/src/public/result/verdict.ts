@@ -118,7 +118,8 @@ export function verdictOf(outcomes: readonly Outcome[]): Verdict {
 
   const rest = elections.flatMap((election) => election.open ?? []);
   if (rejected > 0) rest.push(said(`${String(rejected)} 项未通过。`, `Rejected: ${several(rejected, 'proposal')}.`));
-  if (undecided > 0) rest.push(said(`${String(undecided)} 项未形成决定：同意的不够，不能实施。`, `No decision on ${several(undecided, 'proposal')}: too few are in favour.`));
+  if (undecided > 0)
+    rest.push(said(`${String(undecided)} 项未形成决定：同意的不够，不能实施。`, `No decision on ${several(undecided, 'proposal')}: too few are in favour.`));
   // Where blank ballots do not count as taking part, one item can miss the two thirds that the others reach.
   rest.push(tooFew > 0 ? said(`${String(tooFew)} 项参与不足三分之二，没有形成有效决定。`, `Too few took part in ${several(tooFew, 'item')}.`) : QUORUM);
 

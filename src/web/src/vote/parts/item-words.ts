@@ -21,7 +21,10 @@ export const T = {
   thatIsAll: said('就选这些', 'Continue'),
   chosenAll: said('选好了，跳过后面的人', 'Done: skip the other candidates'),
   moreBelow: (count: number) => said(`下面还有 ${String(count)} 项，往下看`, `${String(count)} more below: show`),
-  checkHint: said('下面这串字和“先检查加密”都可以不管，是留给想用另一部手机核对的人的。', 'You can skip what follows. It is for those who want to check with a second phone.'),
+  checkHint: said(
+    '下面这串字和“先检查加密”都可以不管，是留给想用另一部手机核对的人的。',
+    'You can skip what follows. It is for those who want to check with a second phone.',
+  ),
   first: said('请先选一项。', 'Please make a choice first.'),
 
   onlyOne: said('只选一个。', 'Choose one.'),
