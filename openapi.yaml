@@ -1062,6 +1062,7 @@ paths:
                       - state
                       - unit
                       - basis
+                      - is_phone_change
                       - created_at
                       - version
                       properties:
@@ -1080,8 +1081,15 @@ paths:
                         decided_at:
                           type: string
                           format: date-time
+                        due_on:
+                          type: string
+                          format: date
+                          description: The day by which the claimant was promised an answer. Only a waiting change of number has one.
                         id:
                           type: string
+                        is_phone_change:
+                          type: boolean
+                          description: Whether it asks for nothing but another phone number.
                         number:
                           type: string
                           description: The reference number that was given to the claimant.
@@ -2047,7 +2055,9 @@ paths:
       tags:
       - issues
       summary: Publish a progress report or the answer to an issue.
-      description: If the staff reply to a closed issue without `closes`, the issue is reopened.
+      description: |-
+        If the staff reply to a closed issue without `closes`, the issue is reopened, unless it was withdrawn. The reporter is told by
+        SMS, where the registered templates allow it.
       operationId: issues_reply_to_issue
       parameters:
       - name: community
@@ -4121,6 +4131,8 @@ paths:
                           - nomination_rejected
                           - objection_answered
                           - line_entered
+                          - issue_answered
+                          - request_answered
                           - phone_changed
                     description: The items, in the requested order.
                   next:
@@ -7776,7 +7788,7 @@ paths:
           type: string
       - name: answered
         in: query
-        description: '`true` lists only answered objections, `false` only unanswered ones.'
+        description: '`true` lists only answered and withdrawn objections, `false` only those that wait for an answer.'
         required: false
         schema:
           type: boolean
@@ -7844,8 +7856,12 @@ paths:
                       - type: object
                         required:
                         - late
+                        - added_to
                         - version
                         properties:
+                          added_to:
+                            type: boolean
+                            description: Whether it waits for its answer and the objector has added to the text.
                           late:
                             type: boolean
                             description: Whether the objection came after the announcement. If so, the answer must state the people and area it could affect.
@@ -11593,9 +11609,15 @@ paths:
                       - wants
                       - with_slip
                       - since
+                      - due
+                      - ways
                       properties:
                         building:
                           type: string
+                        due:
+                          type: string
+                          format: date-time
+                          description: By when the owner was told that somebody would come or call.
                         id:
                           type: string
                         name:
@@ -11614,6 +11636,17 @@ paths:
                           type: string
                         wants:
                           $ref: '#/components/schemas/VoterWants'
+                        ways:
+                          type: array
+                          items:
+                            type: string
+                            enum:
+                            - slip
+                            - paper
+                            - sms
+                            - post
+                            - proxy
+                          description: How the home wants to be helped. With `sms`, `post` and `proxy`, a phone number was left.
                         with_slip:
                           type: boolean
                           description: |-
@@ -11676,6 +11709,59 @@ paths:
       responses:
         '204':
           description: Done
+        default:
+          description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+  /api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look:
+    post:
+      tags:
+      - voting
+      summary: Get the phone numbers that owners who are away have left with a request.
+      description: The access is recorded in the audit log.
+      operationId: voting_show_callbacks
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: request
+        in: path
+        description: The request's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        '200':
+          description: The numbers
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RequestCallbacks'
         default:
           description: 'A problem: 401 without a session, 403 or 404 if the account has no access'
           headers:
@@ -16981,6 +17067,9 @@ paths:
                       - kind
                       - name
                       properties:
+                        address:
+                          type: string
+                          description: Where it receives owners.
                         district:
                           type: string
                           description: The id of a street office's district.
@@ -17093,7 +17182,7 @@ paths:
     put:
       tags:
       - offices
-      summary: Change an office's name or district.
+      summary: Change an office's name, district or address.
       description: Only operators may do this.
       operationId: offices_update_office
       parameters:
@@ -17755,7 +17844,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The claim's secret
+        description: The claim's secret, a pass for its phone, or its owner's pass
         required: true
         schema:
           type: string
@@ -17794,7 +17883,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The claim's secret
+        description: The claim's secret, a pass for its phone, or its owner's pass
         required: true
         schema:
           type: string
@@ -17832,7 +17921,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The claim's secret
+        description: The claim's secret, a pass for its phone, or its owner's pass
         required: true
         schema:
           type: string
@@ -17885,7 +17974,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The claim's secret
+        description: The claim's secret, a pass for its phone, or its owner's pass
         required: true
         schema:
           type: string
@@ -18546,7 +18635,9 @@ paths:
       tags:
       - claims
       summary: Register as an owner.
-      description: Owners use this if they are missing from the roll or wrongly listed. The reply does not reveal who is on the roll.
+      description: |-
+        Owners use this if they are missing from the roll or wrongly listed, or have another phone number. The reply does not reveal
+        who is on the roll. With an owner's pass in the header `Yepiao-Secret`, the claim is listed in that owner's 我家.
       operationId: claims_submit
       parameters:
       - name: community
@@ -18577,6 +18668,142 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/ClaimMade'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/claims/code:
+    post:
+      tags:
+      - claims
+      summary: Request an SMS code, as a claimant.
+      description: The code goes to the phone that is given. The roll is not read.
+      operationId: claims_request_claimant_code
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ClaimantPhone'
+        required: true
+      responses:
+        '202':
+          description: The code's challenge
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ClaimantChallenge'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/claims/pass:
+    post:
+      tags:
+      - claims
+      summary: Exchange the SMS code for a claimant's pass and claims.
+      operationId: claims_create_claimant_pass
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/ClaimantProof'
+        required: true
+      responses:
+        '201':
+          description: The pass
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ClaimantPass'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/flats:
+    get:
+      tags:
+      - public
+      summary: List an estate's buildings, and the units of one.
+      operationId: public_list_flats
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: building
+        in: query
+        description: One of `buildings`, spelled as there. It is empty where the roll names no building.
+        required: false
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The addresses
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EstateFlats'
         default:
           description: A problem
           headers:
@@ -19063,6 +19290,68 @@ paths:
                 $ref: '#/components/schemas/Problem'
       security:
       - {}
+  /api/v1/public/communities/{community}/initiator/resume:
+    get:
+      tags:
+      - petitions
+      summary: Exchange the cookies `yepiao_initiator_…` for an initiator's pass.
+      description: The pass is valid for twelve hours, and only for the petitions that this browser has opened.
+      operationId: petitions_resume_initiator
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The pass, if there is one
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RememberedInitiator'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+    delete:
+      tags:
+      - petitions
+      summary: Make this browser forget the petitions that it has opened.
+      operationId: petitions_forget_initiator
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: The cookies are removed
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
   /api/v1/public/communities/{community}/issues:
     get:
       tags:
@@ -19134,6 +19423,12 @@ paths:
         required: true
         schema:
           type: string
+      - name: Yepiao-Secret
+        in: header
+        description: An owner's pass, to raise it as that owner
+        required: false
+        schema:
+          type: string
       - name: Idempotency-Key
         in: header
         description: Repeating the request with the same key within a day returns the same reply and changes nothing.
@@ -19197,6 +19492,65 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/PublicIssue'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/issues/{issue}/additions:
+    post:
+      tags:
+      - issues
+      summary: Add to your own issue, or withdraw your objection to a named list.
+      description: Both are possible until the issue is closed. Somebody else's issue gives `404`.
+      operationId: issues_add_to_issue
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: issue
+        in: path
+        description: The issue's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      - name: Yepiao-Secret
+        in: header
+        description: The owner's pass
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewAddition'
+        required: true
+      responses:
+        '204':
+          description: Stored
         default:
           description: A problem
           headers:
@@ -19500,6 +19854,7 @@ paths:
       tags:
       - lists
       summary: Get your own response to a list, as an owner.
+      description: A signed vote needs a pass from a code. Other lists also take a remembered pass.
       operationId: lists_show_own_line
       parameters:
       - name: community
@@ -19550,6 +19905,8 @@ paths:
 
         If the staff gave the voter this phone number after the publication, the response is marked, and it does not replace one
         from another number.
+
+        A signed vote needs a pass from a code. Other lists also take a remembered pass, and mark the response `remembered`.
       operationId: lists_add_own_line
       parameters:
       - name: community
@@ -19745,12 +20102,184 @@ paths:
                 $ref: '#/components/schemas/Problem'
       security:
       - {}
+  /api/v1/public/communities/{community}/owner/home:
+    get:
+      tags:
+      - public
+      summary: Get your flats, what waits for you and what you did, as an owner.
+      description: A remembered pass is enough. A former owner of the flat is refused.
+      operationId: public_show_owner_home
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The owner's pass
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The owner's page
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnerHome'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/owner/issues:
+    get:
+      tags:
+      - issues
+      summary: List your own issues, as an owner.
+      description: These are the 20 newest that were raised with your pass, and the 20 newest that were raised with your name and number.
+      operationId: issues_list_own_issues
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The owner's pass
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The issues, with your own words
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnIssues'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/owner/leave:
+    post:
+      tags:
+      - public
+      summary: Make this browser forget an owner, or sign them out everywhere.
+      operationId: public_sign_owner_out
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The owner's pass, for `everywhere`
+        required: false
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/OwnerSignOut'
+        required: true
+      responses:
+        '204':
+          description: Signed out
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/owner/objections:
+    get:
+      tags:
+      - public
+      summary: List your own objections to an estate's polls, as an owner.
+      description: These are the 20 newest that were raised with your pass, and the 20 newest that were raised with your name and number.
+      operationId: public_list_own_objections
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The owner's pass
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The objections, with your own words
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnObjections'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
   /api/v1/public/communities/{community}/owner/pass:
     post:
       tags:
       - public
       summary: Exchange the SMS code for an owner's pass.
-      description: The pass is valid for an hour, in this estate. It ends earlier if the staff change the owner's phone number.
+      description: |-
+        The pass is valid for an hour, in this estate. It ends earlier if the staff change the owner's phone number.
+        With `remember`, the reply also sets the cookie `yepiao_owner`.
       operationId: public_create_owner_pass
       parameters:
       - name: community
@@ -19781,6 +20310,80 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/OwnerPass'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/owner/phone:
+    delete:
+      tags:
+      - public
+      summary: Remove your mobile numbers from the roll, as an owner.
+      description: |-
+        It needs a pass from a code, and ends all of the owner's passes. Polls and petitions keep the numbers that they have frozen,
+        and a roll file that lists the number brings it back. Nothing happens if the roll has no number of this owner.
+      operationId: public_remove_owner_phone
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The owner's pass
+        required: true
+        schema:
+          type: string
+      responses:
+        '204':
+          description: The roll has no mobile number of this owner
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/communities/{community}/owner/resume:
+    get:
+      tags:
+      - public
+      summary: Exchange the cookie `yepiao_owner` for a pass for each owner whom it remembers.
+      description: |-
+        Such a pass is valid for an hour. Routes that need a fresh code refuse it with `owner_code_needed`. Without a cookie, both
+        lists are empty.
+      operationId: public_resume_owners
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The passes
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RememberedOwners'
         default:
           description: A problem
           headers:
@@ -19882,7 +20485,7 @@ paths:
       summary: Open a petition, as an owner.
       description: |-
         No approval is needed, and the initiator becomes the first signer. The petition keeps the current roll, phone numbers and
-        threshold, even if they change later.
+        threshold, even if they change later. The reply sets a cookie, which leads back to this petition.
       operationId: petitions_open_petition
       parameters:
       - name: community
@@ -20435,7 +21038,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The nomination's secret
+        description: The nomination's secret, or its nominee's pass
         required: true
         schema:
           type: string
@@ -20480,7 +21083,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The nomination's secret
+        description: The nomination's secret, or its nominee's pass
         required: true
         schema:
           type: string
@@ -20633,7 +21236,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The nomination's secret
+        description: The nomination's secret, or its nominee's pass
         required: true
         schema:
           type: string
@@ -20685,7 +21288,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The nomination's secret
+        description: The nomination's secret, or its nominee's pass
         required: true
         schema:
           type: string
@@ -22089,6 +22692,107 @@ paths:
                 $ref: '#/components/schemas/Problem'
       security:
       - {}
+  /api/v1/public/polls/{poll}/nominations/own:
+    get:
+      tags:
+      - nominations
+      summary: Get one's newest nomination in a poll, with an owner's pass.
+      operationId: nominations_show_own_nomination
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The owner's pass; a remembered one will do
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The nomination
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnNomination'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+    post:
+      tags:
+      - nominations
+      summary: Stand as a candidate, with an owner's pass.
+      description: If somebody has recommended the owner, this is their consent. The pass must come from a code to the owner's own phone.
+      operationId: nominations_submit_own_nomination
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The owner's pass
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NominationForm'
+        required: true
+      responses:
+        '201':
+          description: The nomination
+          headers:
+            ETag:
+              schema:
+                type: string
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnNomination'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
   /api/v1/public/polls/{poll}/notices:
     get:
       tags:
@@ -22274,6 +22978,10 @@ paths:
                           - final
                           - filed
                           - cancelled
+                        withdrawn_at:
+                          type: string
+                          format: date-time
+                          description: When the objector withdrew it. It then needs no answer. Missing again if it gets one all the same.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -22304,6 +23012,12 @@ paths:
         required: true
         schema:
           type: string
+      - name: Yepiao-Secret
+        in: header
+        description: An owner's pass, to raise it as that owner
+        required: false
+        schema:
+          type: string
       - name: Idempotency-Key
         in: header
         description: Repeating the request with the same key within a day returns the same reply and changes nothing.
@@ -22326,6 +23040,67 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/ObjectionTaken'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/polls/{poll}/objections/{objection}/additions:
+    post:
+      tags:
+      - public
+      summary: Add to your own objection, or withdraw it.
+      description: |-
+        Both are possible until it is answered. A withdrawn objection no longer holds up the poll. One that is about a ballot cannot be
+        withdrawn. Somebody else's objection gives `404`.
+      operationId: public_add_to_objection
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: objection
+        in: path
+        description: The objection's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      - name: Yepiao-Secret
+        in: header
+        description: The owner's pass
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewAddition'
+        required: true
+      responses:
+        '204':
+          description: Stored
         default:
           description: A problem
           headers:
@@ -23407,6 +24182,86 @@ paths:
       responses:
         '204':
           description: Recorded
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+  /api/v1/public/polls/{poll}/voter-requests/own:
+    get:
+      tags:
+      - voting
+      summary: Get the state of a request.
+      operationId: voting_show_own_request
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The request's ticket
+        required: true
+        schema:
+          type: string
+      responses:
+        '200':
+          description: The request
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/OwnRequest'
+        default:
+          description: A problem
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's id, as in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      security:
+      - {}
+    post:
+      tags:
+      - voting
+      summary: Ask for a slip or a paper ballot, and learn who will bring it and when.
+      description: |-
+        Notifies the staff; nothing is voided. A repeated request creates no duplicate, and returns a ticket for the open one. The rate
+        limit is the same as for sign-in attempts.
+      operationId: voting_create_own_request
+      parameters:
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/NewOwnRequest'
+        required: true
+      responses:
+        '201':
+          description: Recorded
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CreatedOwnRequest'
         default:
           description: A problem
           headers:
@@ -26147,6 +27002,7 @@ components:
       - state
       - unit
       - basis
+      - is_phone_change
       - created_at
       - version
       properties:
@@ -26165,8 +27021,15 @@ components:
         decided_at:
           type: string
           format: date-time
+        due_on:
+          type: string
+          format: date
+          description: The day by which the claimant was promised an answer. Only a waiting change of number has one.
         id:
           type: string
+        is_phone_change:
+          type: boolean
+          description: Whether it asks for nothing but another phone number.
         number:
           type: string
           description: The reference number that was given to the claimant.
@@ -26216,6 +27079,8 @@ components:
       required:
       - number
       - state
+      - unit
+      - is_phone_change
       - created_at
       - files
       properties:
@@ -26228,10 +27093,17 @@ components:
         decided_at:
           type: string
           format: date-time
+        due_on:
+          type: string
+          format: date
+          description: The day by which the staff answer. Only a waiting change of number has one.
         files:
           type: array
           items:
             $ref: '#/components/schemas/KeptFile'
+        is_phone_change:
+          type: boolean
+          description: Whether it asks for nothing but another phone number.
         number:
           type: string
         reason:
@@ -26251,6 +27123,8 @@ components:
           - confirmed
           - rejected
           - withdrawn
+        unit:
+          $ref: '#/components/schemas/Unit'
     Claimant:
       type: object
       description: A claimant's personal data.
@@ -26267,6 +27141,61 @@ components:
           type: string
         phone:
           type: string
+    ClaimantChallenge:
+      type: object
+      description: The reply to a request for a code. It does not reveal whether a claim has this phone.
+      required:
+      - challenge
+      properties:
+        challenge:
+          type: string
+          description: Identifies this request. Send it back together with the code.
+    ClaimantPass:
+      type: object
+      description: A pass for one phone, with the claims that were filed with it.
+      required:
+      - secret
+      - claims
+      properties:
+        claims:
+          type: array
+          items:
+            $ref: '#/components/schemas/OwnClaim'
+          description: Newest first, at most 50.
+        secret:
+          type: string
+          description: For an hour it opens these claims in the header `Yepiao-Secret`, and proves the phone of a new one as `phone_pass`.
+    ClaimantPhone:
+      type: object
+      description: The phone that is to get a code.
+      required:
+      - phone
+      properties:
+        phone:
+          type: string
+          description: A mainland China mobile number.
+          maxLength: 20
+      additionalProperties: false
+    ClaimantProof:
+      type: object
+      description: A phone with the code that it received.
+      required:
+      - phone
+      - challenge
+      - code
+      properties:
+        challenge:
+          type: string
+          description: The `challenge` returned when the code was requested.
+          maxLength: 100
+        code:
+          type: string
+          description: The six-digit code from the SMS.
+          maxLength: 20
+        phone:
+          type: string
+          maxLength: 20
+      additionalProperties: false
     CodeSent:
       type: object
       description: The reply to a request for a code. It does not reveal whether the roll has a phone number for this person.
@@ -26883,6 +27812,18 @@ components:
         tracker:
           type: string
           description: The tracker (查票码) of an electronic ballot. Missing for a paper ballot.
+    CreatedOwnRequest:
+      type: object
+      description: A request that was recorded.
+      required:
+      - ticket
+      - request
+      properties:
+        request:
+          $ref: '#/components/schemas/OwnRequest'
+        ticket:
+          type: string
+          description: Shows the request's state when it is sent in `Yepiao-Secret`. It gives no other access.
     CreatedProgramToken:
       type: object
       description: A new token. It cannot be shown again.
@@ -26947,6 +27888,9 @@ components:
         at:
           type: string
           format: date-time
+        before_count:
+          type: boolean
+          description: Present and true if it dates a handing in or an acceptance before the day of the count. Such a record meets no deadline.
         event:
           type: string
           enum:
@@ -27184,6 +28128,11 @@ components:
           type: integer
           format: int64
           description: The voter's number on the roll.
+        requests:
+          type: array
+          items:
+            $ref: '#/components/schemas/DoorRequest'
+          description: What the owner has asked for on the phone and has not got yet. Voting does not change it.
         room:
           type: string
           example: '501'
@@ -27233,6 +28182,33 @@ components:
           type: integer
           description: The number of households that could not be reached and are not yet listed in a public notice.
           minimum: 0
+    DoorRequest:
+      type: object
+      description: A request for a new slip or a paper ballot.
+      required:
+      - wants
+      - state
+      - away
+      - due
+      properties:
+        away:
+          type: boolean
+          description: Whether the owner is away, and waits for a call instead of a visit.
+        due:
+          type: string
+          format: date-time
+          description: The time that the owner was promised.
+        state:
+          type: string
+          enum:
+          - waiting
+          - ready
+          - delivered
+          - sent
+          - closed
+          - expired
+        wants:
+          $ref: '#/components/schemas/VoterWants'
     DoubtfulWithdrawal:
       type: object
       description: A withdrawal from a number that the staff changed in the 90 days before the petition. It may not be the owner's.
@@ -27336,6 +28312,27 @@ components:
         ends:
           type: string
           format: date-time
+    EndedSignIn:
+      type: object
+      description: An owner in the cookie who has to enter a code again.
+      required:
+      - id
+      - name
+      - unit
+      - reason
+      properties:
+        changed_at:
+          type: string
+          format: date-time
+          description: When the number was last changed. Only with `number_changed`.
+        id:
+          type: string
+        name:
+          type: string
+        reason:
+          $ref: '#/components/schemas/SignInEnd'
+        unit:
+          $ref: '#/components/schemas/Address'
     EnteredListLine:
       type: object
       description: The result of recording an owner's response to a list.
@@ -27443,6 +28440,23 @@ components:
         since:
           type: string
           format: date-time
+    EstateFlats:
+      type: object
+      description: Addresses on the newest roll. They say nothing about who owns a unit.
+      required:
+      - buildings
+      - flats
+      properties:
+        buildings:
+          type: array
+          items:
+            type: string
+          description: Empty without a roll.
+        flats:
+          type: array
+          items:
+            $ref: '#/components/schemas/Address'
+          description: The first 2,000 units of the building that was asked for.
     EstatePoll:
       type: object
       description: A public poll of an estate.
@@ -27460,6 +28474,10 @@ components:
         never_began:
           type: boolean
           description: Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
+        opens:
+          type: string
+          format: date-time
+          description: When the voting begins. Missing until the date is announced.
         state:
           type: string
           enum:
@@ -27639,6 +28657,7 @@ components:
       - tasks
       - polls
       - lists
+      - meetings
       - done
       properties:
         committee:
@@ -27654,6 +28673,11 @@ components:
           items:
             $ref: '#/components/schemas/RunningList'
           description: The named lists that are announced or take answers.
+        meetings:
+          type: array
+          items:
+            $ref: '#/components/schemas/RunningMeeting'
+          description: The committee's meetings that are still to be held, the next one first. Empty if the caller may not see the committee.
         polls:
           type: array
           items:
@@ -27895,6 +28919,10 @@ components:
         required:
         - version
         properties:
+          added_at:
+            type: string
+            format: date-time
+            description: When the reporter last added to the text, if they did.
           name:
             type: string
             description: The reporter's masked name, for example `王**`. The property company does not get it.
@@ -27919,6 +28947,10 @@ components:
                 required:
                 - version
                 properties:
+                  added_at:
+                    type: string
+                    format: date-time
+                    description: When the reporter last added to the text, if they did.
                   name:
                     type: string
                     description: The reporter's masked name, for example `王**`. The property company does not get it.
@@ -28126,6 +29158,103 @@ components:
           maximum: 2100
           minimum: 2000
       additionalProperties: false
+    HomeList:
+      type: object
+      description: A list, as it concerns one owner.
+      required:
+      - id
+      - title
+      - purpose
+      - takes_lines
+      - shared
+      properties:
+        id:
+          type: string
+        purpose:
+          type: string
+          enum:
+          - opinion
+          - comments
+          - petition
+          - signed_vote
+        response:
+          $ref: '#/components/schemas/HomeResponse'
+        shared:
+          type: boolean
+          description: Whether the flats have co-owners, who may have given the response.
+        takes_lines:
+          type: boolean
+          description: Whether an owner can answer now.
+        title:
+          type: string
+    HomeResponse:
+      type: object
+      description: The latest response for an owner's flats, in brief.
+      required:
+      - at
+      - entered
+      - withdrawn
+      - left_out
+      - has_receipt
+      - chosen
+      - comments
+      - answered
+      properties:
+        answered:
+          type: integer
+          description: How many of these comments have an answer.
+          minimum: 0
+        at:
+          type: string
+          format: date-time
+        chosen:
+          type: array
+          items:
+            type: string
+          description: The options that were chosen in a survey. Always empty for a signed vote.
+        comments:
+          type: integer
+          description: The number of comments on a draft.
+          minimum: 0
+        entered:
+          type: boolean
+          description: Whether the staff entered it.
+        has_receipt:
+          type: boolean
+          description: Whether the list's route `own` gives a receipt for it.
+        left_out:
+          type: boolean
+          description: Whether the owner was taken off the list's roll, so that it does not count.
+        withdrawn:
+          type: boolean
+    HomeUnit:
+      type: object
+      description: One of an owner's units.
+      required:
+      - address
+      - purpose
+      - area
+      - co_owners
+      properties:
+        address:
+          $ref: '#/components/schemas/Address'
+        area:
+          type: integer
+          format: int64
+          description: The area in 0.01 m².
+          minimum: 0
+        co_owners:
+          type: array
+          items:
+            type: string
+          description: The masked names of the other right holders.
+        purpose:
+          type: string
+          enum:
+          - residential
+          - shop
+          - parking
+          - storage
     Hung:
       type: object
       description: Where a frozen notice has been posted so far.
@@ -28499,11 +29628,10 @@ components:
       additionalProperties: false
     IssueBody:
       type: object
-      description: A new issue. The reporter is not checked against the owner roll. The text and the personal details are not published.
+      description: |-
+        A new issue. The text and the personal details are not published. Without an owner's pass, `name`, `room` and `contact` are
+        required, and are not checked against the owner roll. With a pass they are taken from the roll.
       required:
-      - name
-      - room
-      - contact
       - text
       properties:
         contact:
@@ -28544,6 +29672,7 @@ components:
       - room
       - contact
       - text
+      - signed_in
       - shares
       - photos
       properties:
@@ -28572,8 +29701,12 @@ components:
             - room
             - contact
           description: The details that the reporter agreed to share with the property company.
+        signed_in:
+          type: boolean
+          description: Whether the reporter was signed in as an owner. If not, name, room and contact are as somebody typed them.
         text:
           type: string
+          description: With the reporter's additions.
     IssueFigures:
       type: object
       description: The number of issues across all pages.
@@ -28593,6 +29726,10 @@ components:
           type: integer
           format: int64
           description: The number of issues that the staff have not accepted yet. `open` includes them.
+        withdrawn:
+          type: integer
+          format: int64
+          description: Among the objections to one list, the number that were withdrawn, if any. `closed` includes them.
     IssueLink:
       type: object
       description: A meeting, named list or poll that resulted from an issue.
@@ -28831,6 +29968,26 @@ components:
           - result_publish
           - result_comment
           - filing
+    LatestIssueReply:
+      type: object
+      description: What a party has last said about an issue.
+      required:
+      - party
+      - relayed
+      - text
+      properties:
+        party:
+          type: string
+          enum:
+          - party_branch
+          - residents_committee
+          - owners_committee
+          - property_company
+        relayed:
+          type: boolean
+          description: Whether the staff entered it on the party's behalf (代录).
+        text:
+          type: string
     Level:
       type: string
       description: A second factor that the voter types.
@@ -29352,6 +30509,7 @@ components:
             - replaces_entered_line
             - entered_late
             - entered_again
+            - remembered
         mistyped:
           type: boolean
           description: Whether the staff have corrected the line as a typing mistake.
@@ -29675,6 +30833,7 @@ components:
             - replaces_entered_line
             - entered_late
             - entered_again
+            - remembered
         name:
           type: string
         units:
@@ -29779,6 +30938,7 @@ components:
       - claim
       - files
       - is_name_on_roll
+      - is_phone_proven
       properties:
         area_centi_m2:
           type: integer
@@ -29800,6 +30960,9 @@ components:
         is_name_on_roll:
           type: boolean
           description: Whether one of them has the claimant's name, in any script and case.
+        is_phone_proven:
+          type: boolean
+          description: Whether the claimant entered a code that went to the phone they gave. That says nothing about who they are.
         on_roll:
           type: array
           items:
@@ -30489,6 +31652,8 @@ components:
           - nomination_rejected
           - objection_answered
           - line_entered
+          - issue_answered
+          - request_answered
           - phone_changed
     Minutes:
       type: object
@@ -30723,6 +31888,18 @@ components:
           format: int64
           description: The offer's position in the announced order, starting at 0.
           minimum: 0
+    NewAddition:
+      type: object
+      description: More words about your own issue or objection, or the withdrawal of an objection.
+      properties:
+        text:
+          type: string
+          description: It is appended to the text under today's date, and is not published. A withdrawal needs none.
+          maxLength: 2000
+        withdraws:
+          type: boolean
+          description: Whether this withdraws the objection. That cannot be undone, and takes a pass from a code, not a remembered one.
+      additionalProperties: false
     NewAnswer:
       type: object
       description: An answer to an objection. All its fields are published.
@@ -30908,6 +32085,11 @@ components:
             The legal basis: `certificate` 不动产权证书, `contract` 购房合同, `judgment` 判决或裁决, `inheritance` 继承, `construction` 合法建造,
             `handover` 已交付、尚未登记.
           example: certificate
+        is_phone_change:
+          type:
+          - boolean
+          - 'null'
+          description: Whether the claimant is on the roll and asks for nothing but `phone` as their number. The staff answer within three days.
         name:
           type: string
           description: The name as written on the document.
@@ -30924,6 +32106,11 @@ components:
           type: string
           description: A mainland China mobile number. It is stored encrypted.
           maxLength: 20
+        phone_pass:
+          type:
+          - string
+          - 'null'
+          description: The pass from `…/claims/pass`. If it is valid for `phone`, the staff see that the claimant has this phone.
         unit:
           $ref: '#/components/schemas/Unit'
       additionalProperties: false
@@ -31687,12 +32874,11 @@ components:
       additionalProperties: false
     NewObjection:
       type: object
-      description: An objection to be submitted. The objector is not looked up on the roll.
+      description: |-
+        An objection to be submitted. Without an owner's pass, `name`, `room` and `contact` are required, and the objector is not looked
+        up on the roll. With a pass they are taken from the roll.
       required:
       - about
-      - name
-      - room
-      - contact
       - text
       properties:
         about:
@@ -31797,6 +32983,11 @@ components:
       - kind
       - name
       properties:
+        address:
+          type:
+          - string
+          - 'null'
+          description: Where it receives owners, in up to 200 characters. The initiators of petitions see it.
         district:
           type:
           - string
@@ -31874,6 +33065,38 @@ components:
         withdraw:
           type: boolean
           description: Set to true to withdraw the earlier response. Comments on a draft cannot be withdrawn.
+      additionalProperties: false
+    NewOwnRequest:
+      type: object
+      description: A request. It names the home by either `unit` or `session`.
+      required:
+      - way
+      properties:
+        phone:
+          type:
+          - string
+          - 'null'
+          description: |-
+            The number on which the staff call back: a mobile, or a number abroad with `+`. Needed for `sms`, `post` and `proxy`, and
+            refused otherwise.
+          example: '13900002468'
+        session:
+          type:
+          - string
+          - 'null'
+          description: The voting session of somebody who has the slip.
+        unit:
+          oneOf:
+          - $ref: '#/components/schemas/Unit'
+          - type: 'null'
+        way:
+          type: string
+          enum:
+          - slip
+          - paper
+          - sms
+          - post
+          - proxy
       additionalProperties: false
     NewPaperRestart:
       type: object
@@ -32916,8 +34139,12 @@ components:
       - type: object
         required:
         - late
+        - added_to
         - version
         properties:
+          added_to:
+            type: boolean
+            description: Whether it waits for its answer and the objector has added to the text.
           late:
             type: boolean
             description: Whether the objection came after the announcement. If so, the answer must state the people and area it could affect.
@@ -32934,6 +34161,7 @@ components:
       - room
       - contact
       - text
+      - signed_in
       properties:
         contact:
           type: string
@@ -32944,8 +34172,12 @@ components:
           type: string
         room:
           type: string
+        signed_in:
+          type: boolean
+          description: Whether the objector was signed in as an owner. If not, name, room and contact are as somebody typed them.
         text:
           type: string
+          description: With the objector's additions.
     ObjectionShown:
       type: object
       description: The public view of an objection.
@@ -32992,6 +34224,10 @@ components:
           - final
           - filed
           - cancelled
+        withdrawn_at:
+          type: string
+          format: date-time
+          description: When the objector withdrew it. It then needs no answer. Missing again if it gets one all the same.
     ObjectionTaken:
       type: object
       description: The reference number of a new objection. The answer will use this number.
@@ -33146,10 +34382,15 @@ components:
       additionalProperties: false
     OfficeUpdate:
       type: object
-      description: An office's name and district.
+      description: An office's name, district and address.
       required:
       - name
       properties:
+        address:
+          type:
+          - string
+          - 'null'
+          description: Up to 200 characters. Without it, the address stays; an empty one removes it.
         district:
           type:
           - string
@@ -33572,6 +34813,43 @@ components:
         figures:
           $ref: '#/components/schemas/OverviewFigures'
           description: Missing for more than 200 estates, unless `complete=true` was sent.
+    OwnClaim:
+      type: object
+      description: One of a person's own claims.
+      required:
+      - number
+      - is_phone_change
+      - unit
+      - state
+      - created_at
+      properties:
+        answer:
+          type: string
+          description: The staff's answer.
+        created_at:
+          type: string
+          format: date-time
+        decided_at:
+          type: string
+          format: date-time
+        due_on:
+          type: string
+          format: date
+          description: The day by which the staff answer. Only a waiting change of number has one.
+        is_phone_change:
+          type: boolean
+          description: Whether it asks for nothing but another phone number.
+        number:
+          type: string
+        state:
+          type: string
+          enum:
+          - open
+          - confirmed
+          - rejected
+          - withdrawn
+        unit:
+          $ref: '#/components/schemas/Unit'
     OwnCodeRequest:
       type: object
       description: Where a code is to go.
@@ -33610,6 +34888,60 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/OwnHandOver'
+    OwnIssue:
+      type: object
+      description: An issue, or an objection to a named list, as its raiser sees it.
+      required:
+      - number
+      - at
+      - state
+      - overdue
+      - withdrawn
+      - text
+      - signed_in
+      properties:
+        at:
+          type: string
+          format: date-time
+        list:
+          type: string
+          description: The id of the named list, if the issue is an objection to one.
+        number:
+          type: integer
+          format: int64
+        overdue:
+          type: boolean
+        reply:
+          $ref: '#/components/schemas/LatestIssueReply'
+          description: The newest reply that was not taken down.
+        signed_in:
+          type: boolean
+          description: False if somebody typed the owner's name and number without signing in.
+        state:
+          type: string
+          enum:
+          - new
+          - open
+          - closed
+        summary:
+          type: string
+          description: The staff's summary. Missing until they accept the issue.
+        text:
+          type: string
+          description: The owner's own words, with their additions.
+        withdrawn:
+          type: boolean
+    OwnIssues:
+      type: object
+      description: An owner's issues and objections to named lists.
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/OwnIssue'
+          description: Newest first.
     OwnLine:
       type: object
       description: A voter's latest response.
@@ -33653,6 +34985,7 @@ components:
             - replaces_entered_line
             - entered_late
             - entered_again
+            - remembered
           description: '`kept_over_changed_number`: a response from a changed phone number did not replace this one.'
         way:
           type: string
@@ -33696,6 +35029,11 @@ components:
           description: |-
             A receipt for each of the voter's lines, oldest first, also for those that the staff entered. Empty if a program before
             0.4.0 ended the list.
+        share:
+          type: integer
+          format: int64
+          description: What these flats pay of a signed vote's cost, in fen (0.01 yuan). Missing if no shares are saved.
+          minimum: 0
         units:
           type: array
           items:
@@ -33752,6 +35090,91 @@ components:
           type: integer
           format: int64
           description: The current version. Put it in quotation marks when you send it in `If-Match`.
+    OwnNominationRow:
+      type: object
+      description: An owner's newest nomination in one poll.
+      required:
+      - poll
+      - poll_title
+      - standing
+      - created_at
+      properties:
+        created_at:
+          type: string
+          format: date-time
+        poll:
+          type: string
+          description: The poll's id.
+        poll_title:
+          type: string
+        standing:
+          type: string
+          enum:
+          - awaits_consent
+          - in_review
+          - accepted
+          - rejected
+          - withdrawn
+    OwnObjection:
+      type: object
+      description: An objection to a poll, as the objector sees it.
+      required:
+      - poll
+      - poll_title
+      - number
+      - about
+      - at
+      - withdrawn
+      - text
+      - signed_in
+      properties:
+        about:
+          type: string
+          enum:
+          - roll
+          - candidates
+          - notice
+          - ballot
+          - result
+        answer:
+          type: string
+        at:
+          type: string
+          format: date-time
+        decision:
+          type: string
+          description: Missing until the objection is answered, like `answer`.
+          enum:
+          - upheld
+          - partly
+          - rejected
+        number:
+          type: integer
+          format: int64
+        poll:
+          type: string
+          description: The poll's id.
+        poll_title:
+          type: string
+        signed_in:
+          type: boolean
+          description: False if somebody typed the owner's name and number without signing in.
+        text:
+          type: string
+          description: The owner's own words, with their additions.
+        withdrawn:
+          type: boolean
+    OwnObjections:
+      type: object
+      description: An owner's objections to the estate's polls.
+      required:
+      - items
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/OwnObjection'
+          description: Newest first.
     OwnPetitions:
       type: object
       description: An initiator's petitions.
@@ -33763,6 +35186,51 @@ components:
           items:
             $ref: '#/components/schemas/Petition'
           description: Newest first.
+    OwnRequest:
+      type: object
+      description: What became of a request for a slip or a paper ballot. Nothing in it depends on whether the home has voted.
+      required:
+      - poll
+      - way
+      - state
+      - since
+      properties:
+        canvasser:
+          type: string
+          description: The name of the canvasser who will come. Missing if the building has none, or if no visit is pending.
+        contact_name:
+          type: string
+          description: The name of the poll's contact.
+        contact_phone:
+          type: string
+          description: The phone number of the poll's contact.
+        due:
+          type: string
+          format: date-time
+          description: By when the staff are to come or to call. Only in the states `waiting` and `ready`.
+        poll:
+          type: string
+          description: The poll's id.
+        since:
+          type: string
+          format: date-time
+        state:
+          type: string
+          enum:
+          - waiting
+          - ready
+          - delivered
+          - sent
+          - closed
+          - expired
+        way:
+          type: string
+          enum:
+          - slip
+          - paper
+          - sms
+          - post
+          - proxy
     OwnShare:
       type: object
       description: A voter's estimated share of the amount of a matter or of an offer.
@@ -33910,19 +35378,89 @@ components:
           type: boolean
           description: Set to true if `phone` takes the place of the known mobile numbers. Otherwise they are kept behind it.
       additionalProperties: false
+    OwnerHome:
+      type: object
+      description: What concerns one owner. It is the same whether or not they have cast a secret ballot, or signed or opened a petition.
+      required:
+      - units
+      - polls
+      - lists
+      - issues
+      - objections
+      - requests
+      - claims
+      - nominations
+      properties:
+        claims:
+          type: array
+          items:
+            $ref: '#/components/schemas/OwnClaim'
+        issues:
+          type: array
+          items:
+            $ref: '#/components/schemas/OwnIssue'
+        lists:
+          type: array
+          items:
+            $ref: '#/components/schemas/HomeList'
+          description: The lists that ask the owner now, and those with a response for their flats. Of the ended lists, the newest 20 are searched.
+        nominations:
+          type: array
+          items:
+            $ref: '#/components/schemas/OwnNominationRow'
+        objections:
+          type: array
+          items:
+            $ref: '#/components/schemas/OwnObjection'
+        phone:
+          type: string
+          description: The owner's masked number. Missing if the roll has none, and the code went to a co-owner.
+        phone_changed_at:
+          type: string
+          format: date-time
+          description: When the number was last changed, or given after the estate's first roll.
+        polls:
+          type: array
+          items:
+            type: string
+          description: The ids of the polls that cover one of these units, from the publication of the roll until the voting ends.
+        requests:
+          type: array
+          items:
+            $ref: '#/components/schemas/OwnRequest'
+          description: Requests for a slip or a paper ballot for the owner's flats.
+        units:
+          type: array
+          items:
+            $ref: '#/components/schemas/HomeUnit'
+          description: |-
+            The owner's units on the newest roll. Without an ID number on the roll, or with a co-owner's phone, only the one that was
+            named at the sign-in.
     OwnerPass:
       type: object
       description: A pass with which an owner acts on the estate's page.
       required:
       - secret
       - expires_at
+      - id
+      - name
+      - unit
       properties:
         expires_at:
           type: string
           format: date-time
+        id:
+          type: string
+          description: Tells the owners in one browser apart.
+        name:
+          type: string
+          description: The name as the roll has it.
         secret:
           type: string
           description: Send this value in the header `Yepiao-Secret`.
+        unit:
+          $ref: '#/components/schemas/Address'
+          description: The flat that the owner named, as the roll spells it.
     OwnerProof:
       type: object
       description: An owner's flat and name, with the code that they received.
@@ -33946,6 +35484,11 @@ components:
           example: 王小明
           maxLength: 60
           minLength: 1
+        remember:
+          type:
+          - boolean
+          - 'null'
+          description: Whether this browser is to remember the owner for 180 days, in a cookie. A former owner is not remembered.
         unit:
           $ref: '#/components/schemas/Unit'
       additionalProperties: false
@@ -33969,6 +35512,21 @@ components:
           minLength: 1
         unit:
           $ref: '#/components/schemas/Unit'
+      additionalProperties: false
+    OwnerSignOut:
+      type: object
+      description: Whom to sign out.
+      properties:
+        everywhere:
+          type:
+          - boolean
+          - 'null'
+          description: Also ends the passes and cookies of the owner whose pass is sent, in every browser. The pass must be for a code.
+        id:
+          type:
+          - string
+          - 'null'
+          description: The `id` of the owner whom this browser is to forget. Without it, the browser forgets all.
       additionalProperties: false
     OwnersMatterCue:
       type: object
@@ -34634,6 +36192,9 @@ components:
       - area_is_withheld
       - tells_owner
       properties:
+        answering_poll:
+          type: string
+          description: The id of the newest public poll that answers it, unless that was cancelled.
         area_is_rounded:
           type: boolean
           description: |-
@@ -34777,6 +36338,9 @@ components:
           items:
             $ref: '#/components/schemas/PetitionSignature'
           description: The valid signatures, in order of arrival.
+        street_office:
+          $ref: '#/components/schemas/SupervisingOffice'
+          description: Where to take the table. Missing if the estate belongs to no street office.
     PetitionPass:
       type: object
       description: The pass of a signer or of an initiator.
@@ -35882,6 +37446,10 @@ components:
         summary_replaced:
           $ref: '#/components/schemas/TakeDownMark'
           description: Present if the staff have replaced the summary.
+        withdrawn_at:
+          type: string
+          format: date-time
+          description: When the objector withdrew the objection. It is then `closed`, and lacks `summary` and `party` if it was never accepted.
     PublicIssues:
       allOf:
       - type: object
@@ -35958,6 +37526,10 @@ components:
                 summary_replaced:
                   $ref: '#/components/schemas/TakeDownMark'
                   description: Present if the staff have replaced the summary.
+                withdrawn_at:
+                  type: string
+                  format: date-time
+                  description: When the objector withdrew the objection. It is then `closed`, and lacks `summary` and `party` if it was never accepted.
             description: The items, in a fixed order.
           next:
             type: string
@@ -36176,6 +37748,12 @@ components:
           roll_corrected:
             type: boolean
             description: Whether the roll has corrections that are currently public.
+          slip_by_sms:
+            type: boolean
+            description: Whether owners who are away can ask for their slip by SMS.
+          takes_requests:
+            type: boolean
+            description: 'Whether owners can ask for a new slip or a paper ballot: from the making of the slips until the voting ends.'
       description: A poll as shown to visitors.
     PublicTerm:
       type: object
@@ -36533,6 +38111,28 @@ components:
           description: |-
             A single-use secret that proves the code was entered. If the page sends it back when starting a session within ten
             minutes, no second code is needed.
+    RememberedInitiator:
+      type: object
+      description: What a browser's cookie gives.
+      properties:
+        pass:
+          $ref: '#/components/schemas/PetitionPass'
+          description: Missing if the browser has opened no petition.
+    RememberedOwners:
+      type: object
+      description: The owners in a browser's cookie, at most four, the newest first.
+      required:
+      - owners
+      - ended
+      properties:
+        ended:
+          type: array
+          items:
+            $ref: '#/components/schemas/EndedSignIn'
+        owners:
+          type: array
+          items:
+            $ref: '#/components/schemas/OwnerPass'
     ReminderSummary:
       type: object
       description: A summary of a poll's reminders.
@@ -36589,6 +38189,34 @@ components:
           maxItems: 200
           minItems: 1
       additionalProperties: false
+    RequestCallback:
+      type: object
+      description: A number to call back. Anybody can leave one, so check who answers.
+      required:
+      - way
+      - phone
+      properties:
+        phone:
+          type: string
+        way:
+          type: string
+          enum:
+          - slip
+          - paper
+          - sms
+          - post
+          - proxy
+    RequestCallbacks:
+      type: object
+      description: The phone numbers that were left with a request.
+      required:
+      - callbacks
+      properties:
+        callbacks:
+          type: array
+          items:
+            $ref: '#/components/schemas/RequestCallback'
+          description: Oldest first.
     Reset:
       type: object
       description: A new password for the link's account.
@@ -37215,6 +38843,26 @@ components:
           description: How many answers have come and when it ends, in a line.
         title:
           type: string
+    RunningMeeting:
+      type: object
+      description: A meeting of the committee that is still to be held.
+      required:
+      - id
+      - title
+      - tag
+      - note
+      properties:
+        id:
+          type: string
+        note:
+          type: string
+          description: Its hour and place.
+        tag:
+          $ref: '#/components/schemas/Words'
+          description: Whether its agenda is posted.
+        title:
+          type: string
+          description: The title, with its day.
     RunningPoll:
       type: object
       description: A poll that is under way.
@@ -37856,6 +39504,15 @@ components:
           description: Where the code goes if the account has no phone. Otherwise it is ignored.
           maxLength: 40
       additionalProperties: false
+    SignInEnd:
+      type: string
+      description: |-
+        Why an owner is no longer remembered: the staff changed their number, the newest roll no longer has them for the flat, or
+        they signed out everywhere.
+      enum:
+      - number_changed
+      - roll_changed
+      - signed_out
     SignatureGiven:
       type: object
       description: A trustee's signature.
@@ -38079,6 +39736,8 @@ components:
       - codes_only
       - slip_has_link
       - phone_change_notices
+      - tells_decisions
+      - tells_replies
       properties:
         codes_only:
           type: boolean
@@ -38095,6 +39754,12 @@ components:
         slip_has_link:
           type: boolean
           description: Whether the message with a slip's serial number includes a link to the page for entering it.
+        tells_decisions:
+          type: boolean
+          description: Whether owners are told of the decision on a claim, a nomination or an objection to a poll.
+        tells_replies:
+          type: boolean
+          description: Whether owners are told of a reply to an issue or a request.
     SmsState:
       type: object
       description: Which one-time codes may not arrive now. They can still be asked for, and are sent if the fault ends within their ten minutes.
@@ -38487,6 +40152,9 @@ components:
       - kind
       - name
       properties:
+        address:
+          type: string
+          description: Where it receives owners.
         district:
           type: string
           description: The id of a street office's district.
@@ -39797,6 +41465,9 @@ components:
         conflicts:
           type: boolean
           description: Whether this visit contradicts the recorded delivery, because it reports a second handover or a later refusal.
+        got_paper:
+          type: boolean
+          description: Present and true if it asks for a paper ballot, and one was handed to the voter since.
         has_photo:
           type: boolean
         id:

@@ -166,7 +166,8 @@ impl<'r> Planner<'r> {
         let earliest = add_days(self.last_day(add_days(announced, POSTING_DAYS)?, self.rules.notice_days.value)?, 1)?;
         let saturday = add_days(earliest, earliest.weekday().until(Weekday::Saturday).into())?;
         let last_of_notice = self.last_day(announced, self.rules.notice_days.value)?;
-        let first = history.petition_limit.map_or(saturday, |limit| if limit > last_of_notice { limit.min(saturday) } else { earliest });
+        let first =
+            history.petition_limit.map_or(saturday, |limit| if limit > last_of_notice { limit.min(saturday) } else { earliest });
         let usual = self.voting(first, lengthen_for_holidays(self.calendar(), first, VOTING_DAYS)?)?;
         let Some(formed) = history.formed else { return Ok(usual) };
         let limit = self.calendar().end_of(self.group_limit(formed)?)?;

@@ -148,6 +148,8 @@ inline_schemas!(
     flows::governance::issues::links::LinkKind,
     flows::governance::issues::links::LinkStage,
     flows::accounts::join::LinkState,
+    flows::voting::casting::request_states::RequestState,
+    flows::voting::casting::requests::Way,
     flows::voting::mandates::MandateState,
     flows::voting::paper::PaperState,
     flows::accounts::committee::PollPurpose,

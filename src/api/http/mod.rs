@@ -19,3 +19,4 @@ pub(super) mod session;
 pub(super) mod staff_sms;
 pub(super) mod stream;
 pub(super) mod tags;
+pub(super) mod visitor_cookie;

@@ -53,6 +53,8 @@ fn build_router() -> Router {
     owners::claims::routes(&mut router);
     governance::issues::routes(&mut router);
     owners::pass::routes(&mut router);
+    owners::flats::routes(&mut router);
+    upkeep::home::routes(&mut router);
     governance::lists::routes(&mut router);
     governance::petitions::routes(&mut router);
     voting::nominations::routes(&mut router);

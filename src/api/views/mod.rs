@@ -1,13 +1,17 @@
 //! JSON types that several route modules share. A type that only one module uses is defined there.
 
 pub(super) mod agenda;
+pub(super) mod claims;
 pub(super) mod invitations;
 pub(super) mod law;
 pub(super) mod lists;
+pub(super) mod nominations;
 pub(super) mod offices;
+pub(super) mod own_statements;
 pub(super) mod plan;
 pub(super) mod polls;
 pub(super) mod receipts;
+pub(super) mod requests;
 pub(super) mod rolls;
 pub(super) mod shares;
 pub(super) mod staff_codes;

@@ -23,6 +23,12 @@ pub(in crate::api) struct OfficeView {
 impl From<&Office> for OfficeView {
     fn from(office: &Office) -> Self {
         let address = Some(office.address.clone()).filter(|address| !address.is_empty());
-        Self { id: office.id.clone(), kind: office.kind, name: office.name.clone(), district: office.district_id.clone(), address }
+        Self {
+            id: office.id.clone(),
+            kind: office.kind,
+            name: office.name.clone(),
+            district: office.district_id.clone(),
+            address,
+        }
     }
 }

@@ -33,6 +33,15 @@ pub(in crate::api) struct OwnRequest {
 impl From<RequestProgress> for OwnRequest {
     fn from(RequestProgress { poll, way, state, requested_at, due_at, canvasser, contact }: RequestProgress) -> Self {
         let (contact_name, contact_phone) = contact.unzip();
-        Self { poll, way, state, since: to_rfc3339(requested_at), due: due_at.map(to_rfc3339), canvasser, contact_name, contact_phone }
+        Self {
+            poll,
+            way,
+            state,
+            since: to_rfc3339(requested_at),
+            due: due_at.map(to_rfc3339),
+            canvasser,
+            contact_name,
+            contact_phone,
+        }
     }
 }

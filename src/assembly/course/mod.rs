@@ -250,6 +250,7 @@ impl Course {
     }
 
     /// Judges the filing by when its papers reached the office, not by when the answer was recorded.
+    #[cfg(feature = "service")]
     pub(crate) fn date_filing(&mut self, handed_in: i64) {
         self.late.retain(|late| late.period != LegalPeriod::Filing || handed_in >= late.due);
         for late in self.late.iter_mut().filter(|late| late.period == LegalPeriod::Filing) {

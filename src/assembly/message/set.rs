@@ -36,7 +36,7 @@ pub(crate) enum Decision {
     ObjectionAnswered,
     /// Somebody entered a line in a named list for the owner.
     LineEntered,
-    /// An issue, or an objection to a named list, has a new reply. Only in the fourth set.
+    /// An issue, a comment on a draft, or an objection to a named list has a new reply. Only in the fourth set.
     IssueAnswered,
     /// The staff have answered a request for a slip, for paper or for help. Only in the fourth set.
     RequestAnswered,
@@ -225,7 +225,7 @@ impl Decision {
             Self::IssueAnswered => Text::new(
                 "issue_answered",
                 Category::Notice,
-                "您向小区提的问题或异议有了新的答复。请打开小区主页，点“我家”或“议事”查看。",
+                "您向小区提的问题、意见或异议有了新的答复。请打开小区主页，点“我家”或“议事”查看。",
             ),
             Self::RequestAnswered => Text::new(
                 "request_answered",

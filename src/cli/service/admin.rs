@@ -173,12 +173,12 @@ fn describe_set(set: TemplateSet, lang: Language) -> &'static str {
             "Set 4 without a link. Once they are approved, serve with --sms-templates 4-no-link",
         ),
         TemplateSet::Third => lang.pick(
-            "第 3 套：加 --sms-templates 3 时用。没有手机号更改通知、工作人员验证码和故障提醒；要用，请加上 --sms-templates 4，补报多出来的模板",
-            "Set 3: in use with --sms-templates 3. It has no notice of a changed phone number, code for staff or alert; for those, register what --sms-templates 4 adds",
+            "第 3 套：加 --sms-templates 3 时用。没有问题和申请的答复通知、手机号更改通知、工作人员验证码和故障提醒；要用，请加上 --sms-templates 4，补报多出来的模板",
+            "Set 3: in use with --sms-templates 3. It has no notice of a reply or of a changed phone number, code for staff or alert; for those, register what --sms-templates 4 adds",
         ),
         TemplateSet::ThirdWithoutLink => lang.pick(
-            "第 3 套，不带链接。没有手机号更改通知、工作人员验证码和故障提醒；要用，请加上 --sms-templates 4-no-link，补报多出来的模板",
-            "Set 3 without a link. It has no notice of a changed phone number, code for staff or alert; for those, register what --sms-templates 4-no-link adds",
+            "第 3 套，不带链接。没有问题和申请的答复通知、手机号更改通知、工作人员验证码和故障提醒；要用，请加上 --sms-templates 4-no-link，补报多出来的模板",
+            "Set 3 without a link. It has no notice of a reply or of a changed phone number, code for staff or alert; for those, register what --sms-templates 4-no-link adds",
         ),
         TemplateSet::Second => lang.pick(
             "第 2 套：加 --sms-templates 2 时用。已经报备的一直有效",

@@ -162,6 +162,8 @@ actions! {
         RollPhonesChanged => ("roll.phones_changed", ["换名册时更改业主的手机号", "Owners' phone numbers changed with the roll"]),
         /// The correction of a unit did so.
         UnitPhoneChanged => ("roll_unit.phone_changed", ["更改业主的手机号", "Owner's phone number changed"]),
+        /// An owner removed their own number, after a code to it.
+        OwnPhoneRemoved => ("roll_unit.phone_removed", ["业主删除自己的手机号", "Phone number removed by its owner"]),
         /// A confirmed claim did so.
         ClaimPhoneChanged => ("claim.phone_changed", ["按业主登记更改手机号", "Phone number changed by a claim"]),
         /// A teller or canvasser confirmed a voter's identity.
@@ -245,6 +247,7 @@ actions! {
         StairReminded => ("slips.stair_reminded", ["给一个单元发投票提醒", "Stair reminded to vote"]),
         /// A request for a paper ballot or a new slip was marked as done.
         RequestDone => ("slips.request_done", ["办完业主要纸质选票或通知单的申请", "Request for a paper ballot or a slip marked as done"]),
+        LookedAtCallbacks => ("looked.callbacks", ["查看外地业主留的电话", "Looked at the numbers left by an owner who is away"]),
         /// Slips that do not contain credentials were exported for printing.
         SlipsPrinted => ("slips.printed", ["导出没有资格码的通知单", "Slips without credentials exported"]),
         /// Slips that contain service-generated credentials were exported for printing.
@@ -342,6 +345,8 @@ actions! {
         LookedAtPaperSheet => ("looked.paper_sheet", ["查看签字的计票单", "Looked at the signed count sheet"]),
         /// A member of the public raised an issue or objected to a named list.
         IssueRaised => ("issue.raised", ["议事厅收到问题或异议", "Issue received"]),
+        IssueAddedTo => ("issue.added_to", ["提出人补充问题或异议", "Issue added to by its raiser"]),
+        IssueWithdrawn => ("issue.withdrawn", ["提出人撤回对记名表决等的异议", "Objection to a list withdrawn"]),
         /// An issue got its summary, responsible party and day, or one of them was changed.
         IssueAssigned => ("issue.assigned", ["受理问题，定下由谁办理", "Issue assigned"]),
         IssueAnswered => ("issue.answered", ["答复问题", "Issue answered"]),
@@ -352,6 +357,8 @@ actions! {
         LookedAtIssue => ("looked.issue", ["查看问题原文", "Looked at an issue"]),
         /// A member of the public raised an objection.
         ObjectionRaised => ("objection.raised", ["收到异议", "Objection received"]),
+        ObjectionAddedTo => ("objection.added_to", ["提出人补充异议", "Objection added to by the objector"]),
+        ObjectionWithdrawn => ("objection.withdrawn", ["提出人撤回异议", "Objection withdrawn"]),
         ObjectionAnswered => ("objection.answered", ["答复异议", "Objection answered"]),
         /// Somebody looked at an objection's text and its author.
         LookedAtObjection => ("looked.objection", ["查看异议", "Looked at an objection"]),

@@ -11,6 +11,9 @@ pub(crate) const UNUSED_ANNEX_DAYS: i64 = 7;
 /// pixel while it is decoded.
 pub(crate) const MAX_PICTURE_PIXELS: u64 = 40_000_000;
 
+/// For so many days a number that the staff have changed cannot change or withdraw a nomination that was made with another.
+pub(crate) const NEW_NUMBER_WAIT_DAYS: i64 = 7;
+
 /// For so many days the committee can undo its own take-down.
 pub(crate) const UNDO_TAKE_DOWN_DAYS: i64 = 7;
 

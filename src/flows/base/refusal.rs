@@ -12,8 +12,8 @@ use crate::election::language::Text;
 use crate::election::record::MAX_VOTERS;
 use crate::flows::base::limits::{
     ENVELOPE_GRACE_HOURS, MAX_ANNEXES, MAX_BOARD_ENTRIES_PER_DAY, MAX_LINES_PER_VOTER, MAX_LIST_SCANS, MAX_MEETINGS_PER_TERM,
-    MAX_MEMOS, MAX_PICTURE_PIXELS, MAX_PROGRAM_TOKENS, MAX_UNFINISHED_LISTS, STAIR_REMINDER_DAYS, UNDO_TAKE_DOWN_DAYS,
-    UNUSED_ANNEX_DAYS,
+    MAX_MEMOS, MAX_PICTURE_PIXELS, MAX_PROGRAM_TOKENS, MAX_UNFINISHED_LISTS, NEW_NUMBER_WAIT_DAYS, STAIR_REMINDER_DAYS,
+    UNDO_TAKE_DOWN_DAYS, UNUSED_ANNEX_DAYS,
 };
 use crate::store::Millis;
 
@@ -234,6 +234,12 @@ refusals! {
         NoSuchNotice => (422, "no_such_notice", ["要更正的公告不是这次表决的，或者还没有定稿；没有定稿的可以直接改", "The notice to be corrected is none of this poll, or not frozen; one that is not frozen can be changed itself"]),
         /// No claim has this number and secret.
         ClaimUnknown => (404, "claim_unknown", ["没有这个登记，或者口令不对", "There is no such registration, or its secret is wrong"]),
+        /// The estate has had today's codes to typed numbers.
+        ClaimCodesSpent => (409, "claim_codes_spent", ["今天的验证码已经发完，这一条没有发出。要看结果，请明天再试；要登记，不用验证码也能提交", "Today's codes are used up, and this one was not sent. To see an answer, try tomorrow; a registration can be sent without a code"]),
+        /// The pass came from a code to a co-owner's phone.
+        OwnPhoneNeeded => (403, "own_phone_needed", ["报名要用您本人的手机验证，刚才的验证码发给了共有人。请先在小区页“换手机号”登记您的号码，或者带身份证找工作人员报名", "A nomination takes a code to your own phone, and this one went to a co-owner. Register your number on the estate's page first, or take your ID card to the staff"]),
+        /// The nominee's number on the roll was changed lately, and is not the one that the nomination has.
+        NomineeNumberNew => (409, "nominee_number_new", [format!("名册上您的手机号刚改过。为防冒名，改号满 {NEW_NUMBER_WAIT_DAYS} 天才能用新号码修改或退出报名"), format!("Your number on the roll was changed lately. To keep others from acting for you, the new number can change or withdraw the nomination only after {NEW_NUMBER_WAIT_DAYS} days")]),
         /// The claim was decided or withdrawn.
         ClaimDecided => (409, "claim_decided", ["这个登记已经处理或者撤回；还要改，请重新登记", "This registration was decided or taken back; register again if something is still wrong"]),
         /// The community has too many undecided claims.
@@ -329,6 +335,10 @@ refusals! {
         /// The issue has no summary and no responsible party yet.
         IssueNotAssigned => (409, "issue_not_assigned", ["这个问题还没有受理；请先写摘要、定下由谁办理", "This issue is not taken up yet; first write its summary and name who is responsible"]),
         IssueClosed => (409, "issue_closed", ["这个问题已经办结；还有情况，请联系业委会重新办理", "This issue is closed; ask the committee to open it again"]),
+        /// The raiser can no longer add to an issue or an objection, or withdraw it.
+        StatementClosed => (409, "statement_closed", ["这一条已经办完、撤回或写满，不能再改；还有情况，请另提一条", "This one is closed, withdrawn or full, and cannot be changed; raise a new one"]),
+        /// The objection is about a ballot, or the owner's number is not the one with which it was raised.
+        ObjectionStands => (409, "objection_stands", ["提出以后换过手机号的异议，和说选票不是本人投的异议，不能在网上撤回；请点“补充”写明情况", "An objection cannot be withdrawn here after a change of your number, or if it denies a ballot; add to it instead"]),
         /// The issue has as many replies or links as it can take.
         TooManyReplies => (409, "too_many_replies", ["这个问题的记录已经写满；请办结它，没办完的另提一个", "This issue can take no more entries; close it, and raise a new one for what is left"]),
         /// The roll's publication period is over.
@@ -471,6 +481,10 @@ refusals! {
         HomeUnknown => (422, "home_unknown", ["这次表决的名册上没有这个房号；请核对楼栋、单元和房号，没有填错就请联系工作人员", "This vote's roll has no such room; check building, stair and room, and if they are right ask the staff"]),
         /// The owner's pass has expired, or never was one.
         OwnerPassEnded => (401, "owner_pass_ended", ["验证已经过期，请重新获取验证码", "Your proof has expired; ask for a new code"]),
+        /// The pass is that of a remembered owner, and the act needs a code within the hour.
+        OwnerCodeNeeded => (403, "owner_code_needed", ["这件事要再收一次验证码，确认是您本人", "This takes a new code, to confirm that it is you"]),
+        /// The newest roll no longer has this owner for the flat.
+        FormerOwner => (403, "former_owner", ["现在的名册上，这一户的业主不是您；如果不对，请办业主登记，或者找业委会", "Today's roll does not have you for this flat; if that is wrong, register as an owner or ask the committee"]),
         /// The code of a petition is wrong, used up or too old. Which of these would tell whether somebody else has asked for one.
         PetitionCodeWrong => (422, "code_wrong_or_old", ["验证码不对，或者已经失效；请看清楚再输一次，还不行就再发一次", "The code is wrong or no longer valid; look again, or ask for another"]),
         /// The petition was handed in, given up, or has lapsed.
@@ -654,7 +668,7 @@ refusals! {
         DutyTakesNoTick => (409, "duty_takes_no_tick", ["这件事不用标记：在工作台里办完以后，它会自己消失", "This needs no tick: it goes by itself once it is done at the desk"]),
         PaperReturned => (409, "paper_returned", ["这张纸质选票已经收回登记过，不用再登记", "This paper ballot came back already; nothing needs to be done"]),
         /// This action requires two different people.
-        PaperSameHand => (403, "paper_same_hand", ["这一步要另一个人做：交票给业主的人（没有登记的，算印票的人）不能收回这张票，上传计票表的人不能确认它", "Another person has to do this: one hands out and another takes in, one scans and another confirms"]),
+        PaperSameHand => (403, "paper_same_hand", ["这一步要另一个人做：交票给业主的人（没有登记的，算印票的人）不能收回这张票，上传计票单的人不能确认它", "Another person has to do this: one hands out and another takes in, one scans and another confirms"]),
         /// There are not enough printed papers in stock.
         PapersOut => (409, "papers_out", ["印好的纸质选票不够，请先加印", "Not enough paper ballots were printed; print more first"]),
         /// No paper was returned.

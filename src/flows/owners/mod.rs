@@ -8,6 +8,8 @@ pub(super) mod message_spacing;
 pub(crate) mod messages;
 pub(crate) mod pass;
 pub(crate) mod phone_changes;
+pub(crate) mod raisers;
+pub(crate) mod remembered;
 pub(crate) mod rolls;
 pub(crate) mod sending;
 pub(crate) mod sms_budget;

@@ -3,6 +3,7 @@
 pub(crate) mod alerts;
 pub(crate) mod audit_list;
 pub(crate) mod demo;
+pub(crate) mod home;
 pub(crate) mod keys;
 pub(crate) mod moving;
 pub(crate) mod overview;

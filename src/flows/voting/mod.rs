@@ -15,6 +15,7 @@ pub(crate) mod nominations;
 pub(crate) mod notices;
 pub(crate) mod objections;
 pub(crate) mod opening;
+pub(crate) mod own_objections;
 pub(crate) mod paper;
 pub(crate) mod polls;
 pub(crate) mod restart;

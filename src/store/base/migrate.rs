@@ -87,6 +87,10 @@ const MIGRATIONS: &[(i64, &str, &str)] = &[
     (74, "time-stamps", include_str!("../../../migrations/0074-time-stamps.sql")),
     (75, "petition-polls", include_str!("../../../migrations/0075-petition-polls.sql")),
     (76, "list-evidence", include_str!("../../../migrations/0076-list-evidence.sql")),
+    (77, "office-addresses", include_str!("../../../migrations/0077-office-addresses.sql")),
+    (78, "claim-phones", include_str!("../../../migrations/0078-claim-phones.sql")),
+    (79, "raisers", include_str!("../../../migrations/0079-raisers.sql")),
+    (80, "request-callbacks", include_str!("../../../migrations/0080-request-callbacks.sql")),
 ];
 
 /// Takes an advisory lock. Its key is "yepiao" in ASCII, which other users of the PostgreSQL server are unlikely to use.

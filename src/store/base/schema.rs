@@ -24,6 +24,7 @@ diesel::table! {
         name -> Text,
         district_id -> Nullable<Text>,
         created_at -> BigInt,
+        address -> Text,
     }
 }
 
@@ -489,6 +490,15 @@ diesel::table! {
         answer -> Nullable<Text>,
         disputed_people -> Nullable<BigInt>,
         disputed_area -> Nullable<BigInt>,
+    }
+}
+
+diesel::table! {
+    raisers (statement_id) {
+        statement_id -> Text,
+        community_id -> Text,
+        kind -> Text,
+        digest -> Text,
     }
 }
 
@@ -1079,6 +1089,8 @@ diesel::table! {
         ends_with_vote -> Bool,
         asked_at -> BigInt,
         ended_at -> Nullable<BigInt>,
+        callbacks -> Nullable<Text>,
+        is_remote -> Bool,
     }
 }
 
@@ -1225,7 +1237,6 @@ diesel::table! {
         community_id -> Text,
         version -> BigInt,
         number -> Text,
-        secret_digest -> Text,
         state -> Text,
         building -> Text,
         stair -> Text,
@@ -1237,6 +1248,29 @@ diesel::table! {
         reason -> Nullable<Text>,
         roll_id -> Nullable<Text>,
         erase_at -> Nullable<BigInt>,
+        is_phone_change -> Bool,
+    }
+}
+
+// The columns of `claims` that filing writes. Those by which a claimant finds it again are only here, as a table has at most 16.
+diesel::table! {
+    #[sql_name = "claims"]
+    filed_claims (id) {
+        id -> Text,
+        community_id -> Text,
+        version -> BigInt,
+        number -> Text,
+        secret_digest -> Text,
+        state -> Text,
+        building -> Text,
+        stair -> Text,
+        room -> Text,
+        basis -> Text,
+        person -> Nullable<Text>,
+        created_at -> BigInt,
+        phone_key -> Nullable<Text>,
+        holder -> Nullable<Text>,
+        is_phone_change -> Bool,
     }
 }
 

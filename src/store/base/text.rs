@@ -250,6 +250,7 @@ mod tests {
             ("invitations.ended", words::<store::accounts::invitation::InvitationEndReason>(&[])),
             ("invitations.role", words::<store::accounts::invitation::Grant>(&[])),
             ("issues.party", words::<store::governance::issue::Party>(&[])),
+            ("raisers.kind", words::<store::owners::raiser::StatementKind>(&[])),
             ("issues.state", words::<store::governance::issue::IssueState>(&[])),
             ("logs.conflict", words::<ConflictRule>(&[])),
             ("logs.revote", words::<RevoteRule>(&[])),

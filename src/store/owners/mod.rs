@@ -4,6 +4,7 @@ pub(crate) mod claim;
 pub(crate) mod code;
 pub(crate) mod message;
 pub(crate) mod message_payer;
+pub(crate) mod raiser;
 pub(crate) mod roll;
 pub(crate) mod roll_contact;
 pub(crate) mod roll_import;

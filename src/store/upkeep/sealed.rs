@@ -5,7 +5,7 @@ use crate::store::base::schema::{
     accounts, claims, door_photos, door_visits, erasure_holds, file_contents, issues, list_lines, list_shares, list_tables,
     mandates, meetings, memos, messages, nominations, objections, papers, petition_phones, petition_tallies, petitions,
     poll_keys, poll_voters, roll_contacts, roll_imports, roll_overlaps, roll_units, rolls, sign_ins, slips, sms_reports,
-    take_downs, terms,
+    take_downs, terms, voter_requests,
 };
 use crate::store::{Connection, Result};
 
@@ -75,6 +75,7 @@ pub(crate) const COLUMNS: &[Column] = &[
     column!(poll_voters.credential, is_not_null),
     column!(poll_voters.phone, is_not_null),
     column!(slips.serial),
+    column!(voter_requests.callbacks, is_not_null),
     column!(door_visits.recipient, is_not_null),
     column!(2, door_photos.sealed),
     column!(papers.serial),

@@ -91,7 +91,8 @@ pub(crate) struct Cancellation {
 /// The public polls that were cancelled since then, oldest first.
 pub(crate) fn list_public_cancellations(conn: &mut Connection, community: &str, since: Millis) -> Result<Vec<Cancellation>> {
     let rows = polls::table.filter(polls::community_id.eq(community)).filter(polls::state.eq(Phase::Cancelled));
-    let titles: Vec<(String, String)> = rows.filter(polls::public_since.is_not_null()).select((polls::id, polls::title)).load(conn)?;
+    let titles: Vec<(String, String)> =
+        rows.filter(polls::public_since.is_not_null()).select((polls::id, polls::title)).load(conn)?;
     if titles.is_empty() {
         return Ok(Vec::new());
     }
@@ -109,7 +110,10 @@ pub(crate) fn list_public_cancellations(conn: &mut Connection, community: &str, 
 /// The title and the time of each entry that the staff have written on the board since then.
 pub(crate) fn list_typed_titles(conn: &mut Connection, community: &str, since: Millis) -> Result<Vec<(String, Millis)>> {
     let rows = board_entries::table.filter(board_entries::community_id.eq(community)).filter(board_entries::posted_at.ge(since));
-    Ok(rows.filter(board_entries::origin.eq(Origin::Typed)).select((board_entries::title, board_entries::posted_at)).load(conn)?)
+    Ok(rows
+        .filter(board_entries::origin.eq(Origin::Typed))
+        .select((board_entries::title, board_entries::posted_at))
+        .load(conn)?)
 }
 
 /// The published lists whose deadline has not passed, the one that ends first in front. Petitions are excluded.

@@ -13,10 +13,10 @@ use crate::store::base::schema::{
     mandates, meetings, memberships, memos, messages, named_lists, nominations, notices, number_floors, objections, openings,
     paper_counts, paper_tallies, papers, participation, petition_readings, petitions, photo_rules, poll_agendas, poll_contacts,
     poll_keys, poll_offices, poll_origins, poll_staff, poll_steps, poll_timers, poll_voters, polls, postings, published_rolls,
-    releases, restored_logs, results, revotes, roll_contacts, roll_imports, roll_mappings, roll_overlaps, roll_units, roll_words,
-    rolls, slip_deliveries, slip_deliveries_taken_back, slip_printers, slips, sms_reports, stair_reminders, take_downs,
-    term_polls, terms, tie_lots, trustee_boards, trustee_messages, trustee_seats, trustee_shares, turnouts, voter_lists,
-    voter_reminders, voter_requests,
+    raisers, releases, restored_logs, results, revotes, roll_contacts, roll_imports, roll_mappings, roll_overlaps, roll_units,
+    roll_words, rolls, slip_deliveries, slip_deliveries_taken_back, slip_printers, slips, sms_reports, stair_reminders,
+    take_downs, term_polls, terms, tie_lots, trustee_boards, trustee_messages, trustee_seats, trustee_shares, turnouts,
+    voter_lists, voter_reminders, voter_requests,
 };
 use crate::store::base::schema::{board_marks, budget_limits, sms_counts, stored_bytes, time_stamps};
 use crate::store::base::stored_bytes::{release_community, release_door_photos};
@@ -112,7 +112,7 @@ pub(crate) fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> 
         [files, codes, messages, roll_overlaps, roll_mappings, roll_words, roll_imports, roll_contacts]
     );
     delete!(conn, community_id = community, [roll_units, rolls, invitations, memberships, erasures, board_entries]);
-    delete!(conn, community_id = community, [board_marks, number_floors, issues, company_staff, take_downs]);
+    delete!(conn, community_id = community, [board_marks, number_floors, raisers, issues, company_staff, take_downs]);
     delete!(conn, community_id = community, [terms]);
     delete!(conn, community_id = community, [time_stamps, meetings, duty_ticks]);
     delete!(conn, id = community, [erasure_holds]);

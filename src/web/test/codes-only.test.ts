@@ -15,7 +15,14 @@ async function renderBoth(loading: Promise<{ readonly default: unknown }>, props
   const [part, { service }] = await Promise.all([loading, import('../src/base/service.ts')]);
   const pages: string[] = [];
   for (const isCodesOnly of [false, true]) {
-    service.sms = { signature: '速通互联验证码', codes_only: isCodesOnly, slip_has_link: true, phone_change_notices: 0, tells_decisions: false, tells_replies: false };
+    service.sms = {
+      signature: '速通互联验证码',
+      codes_only: isCodesOnly,
+      slip_has_link: true,
+      phone_change_notices: 0,
+      tells_decisions: false,
+      tells_replies: false,
+    };
     pages.push(await renderToString(createSSRApp(part.default as Component, props)));
   }
   return pages;

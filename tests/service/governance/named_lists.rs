@@ -506,6 +506,23 @@ stories!(
 );
 
 #[test]
+fn the_first_answer_to_a_comment_is_told_to_its_author() {
+    let server = Server::of_the_program_with(None, &["--sms-templates", "4", "--sms-signature", "湖光社区"]);
+    server.wait_until(12);
+    let estate = Estate::new(&server);
+    let list = estate.draft(&json!({ "purpose": "comments", "title": "停车办法", "text": "先到先停。" }));
+    estate.step(&list, "publish").ok(200);
+    estate.answer(&list, &estate.pass("3", 101, 101), &json!({ "comment": { "text": "车位太少" } })).ok(200);
+    for reason in ["加两排", "加三排"] {
+        let answer = json!({ "adopted": true, "reason": reason });
+        estate.chair.post(&estate.path(&format!("{list}/comments/1/answer")), &answer).ok(200);
+    }
+    let listed = estate.chair.get(&format!("/api/v1/communities/{}/messages", estate.community)).ok(200);
+    assert_eq!(listed["items"].as_array().unwrap().iter().filter(|message| message["template"] == "issue_answered").count(), 1);
+    wait_for("the message", || came(&server, &phone_of(101), "issue_answered").len() == 1);
+}
+
+#[test]
 fn a_line_entered_for_an_owner_is_told_where_the_templates_can_say_it() {
     for (templates, is_told) in [("2", false), ("3", true)] {
         let server = Server::of_the_program_with(None, &["--sms-templates", templates, "--sms-signature", "湖光社区"]);

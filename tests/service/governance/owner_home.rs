@@ -54,7 +54,10 @@ fn publish(estate: &Estate<'_>, body: &Value) -> String {
 
 fn publish_survey(estate: &Estate<'_>, building: &str) -> String {
     let questions = [json!({ "text": "建在哪里？", "options": ["北门", "南门"] })];
-    publish(estate, &json!({ "purpose": "opinion", "title": "充电棚", "questions": questions, "extent": [{ "building": building }] }))
+    publish(
+        estate,
+        &json!({ "purpose": "opinion", "title": "充电棚", "questions": questions, "extent": [{ "building": building }] }),
+    )
 }
 
 fn pick(rows: &Value, pointer: &str) -> Value {

@@ -76,7 +76,8 @@ fn a_new_number_is_proven_promised_a_day_and_signs_in_once_confirmed(server: &Se
 
 fn a_code_to_the_phone_opens_its_claims_and_no_others(server: &Server) {
     let election = Election::nominating(server);
-    let [own, other] = [NEW_PHONE, "13904310002"].map(|phone| submit(server, &election.community, &of("1-1-999", "吴新来", phone)));
+    let [own, other] =
+        [NEW_PHONE, "13904310002"].map(|phone| submit(server, &election.community, &of("1-1-999", "吴新来", phone)));
     let request = json!({ "phone": NEW_PHONE });
     let proof = with_code(server, &public(&election, "claims/code"), &request, NEW_PHONE, request.clone());
     let enter = |more: &Value| server.post(&public(&election, "claims/pass"), &merge(proof.clone(), more));
@@ -90,7 +91,11 @@ fn a_code_to_the_phone_opens_its_claims_and_no_others(server: &Server) {
     open_with(&own, secret).attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
     open_with(&other, secret).asks(server).problem(404, "claim_unknown");
     // It is no owner's pass, and lasts an hour. The claim's own secret stays good.
-    server.request("GET", &election.public("nominations/own")).header("Yepiao-Secret", secret).send().problem(401, "owner_pass_ended");
+    server
+        .request("GET", &election.public("nominations/own"))
+        .header("Yepiao-Secret", secret)
+        .send()
+        .problem(401, "owner_pass_ended");
     server.wait(3601);
     open_with(&own, secret).asks(server).problem(404, "claim_unknown");
     assert_eq!(own.asks(server).ok(200)["files"].as_array().unwrap().len(), 1);

@@ -23,7 +23,8 @@ fn phone_of(room: u32) -> String {
 }
 
 fn roll() -> String {
-    let rows: Vec<String> = (101..=106).map(|room| format!("3,1,{room},80,{},{},{}", name_of(room), id_number(room), phone_of(room))).collect();
+    let rows: Vec<String> =
+        (101..=106).map(|room| format!("3,1,{room},80,{},{},{}", name_of(room), id_number(room), phone_of(room))).collect();
     let others = [format!("10,1,101,80,司马甲,{},", id_number(201)), format!("30,1,101,80,司马乙,{},", id_number(202))];
     format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{}\n{}\n", rows.join("\n"), others.join("\n"))
 }

@@ -109,7 +109,7 @@ pub(crate) fn leaves_nothing(server: &Server, community: &str) {
          INSERT INTO photo_rules SELECT poll_id, 'always' FROM door_visits;\
          INSERT INTO voter_reminders (poll_id, number, due_at, done) SELECT poll_id, number, 1, TRUE FROM door_visits;\
          INSERT INTO stair_reminders SELECT poll_id, '1', '1', 1 FROM door_visits;\
-         INSERT INTO voter_requests SELECT id, poll_id, number, 'paper', TRUE, TRUE, 1, NULL FROM door_visits;\
+         INSERT INTO voter_requests SELECT id, poll_id, number, 'paper', TRUE, TRUE, 1, NULL, NULL, FALSE FROM door_visits;\
          INSERT INTO named_lists (id, community_id, version, purpose, state, content, roll_id, created_at) \
          SELECT id, community_id, 1, 'comments', 'closed', '{{}}', id, 1 FROM rolls;\
          INSERT INTO list_lines SELECT id, id, 1, '', '', '', NULL, 1, 1 FROM rolls;\

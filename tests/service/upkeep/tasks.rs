@@ -419,7 +419,10 @@ fn objections_have_the_last_day_on_which_they_delay_nothing(server: &Server) {
     // No rule sets that day, so nobody is called late.
     stage.wait_for("roll");
     let later = read_list(&stage.chair, &community);
-    assert_eq!((&find_task(&later, "objections")["due"], &find_task(&later, "objections")["urgency"]), (&Value::Null, &json!("soon")));
+    assert_eq!(
+        (&find_task(&later, "objections")["due"], &find_task(&later, "objections")["urgency"]),
+        (&Value::Null, &json!("soon"))
+    );
 }
 
 fn the_owners_are_told_when_a_public_poll_is_cancelled(server: &Server) {

@@ -15,6 +15,7 @@ pub(crate) mod next_vote;
 pub(crate) mod nominations;
 pub(crate) mod notices;
 pub(crate) mod opening;
+mod own_nominations;
 pub(crate) mod paper;
 pub(crate) mod places;
 pub(crate) mod plan;

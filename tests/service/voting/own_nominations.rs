@@ -32,7 +32,8 @@ fn a_code_stands_and_withdraws_and_a_remembered_owner_only_reads(server: &Server
     let remembered = browser.resume();
     read_own(server, &election, &pass).problem(404, "nomination_unknown");
     stand(server, &election, &remembered, &form()).problem(403, "owner_code_needed");
-    stand(server, &election, &pass, &json!({ "sex": "male", "birth": { "year": 1955, "month": 3 } })).problem(422, "field_invalid");
+    stand(server, &election, &pass, &json!({ "sex": "male", "birth": { "year": 1955, "month": 3 } }))
+        .problem(422, "field_invalid");
     let own = stand(server, &election, &pass, &form()).ok(201);
     assert_eq!((&own["standing"], &own["form"]["name"]), (&json!("in_review"), &json!("张三")));
     stand(server, &election, &pass, &form()).problem(409, "nominated_already");

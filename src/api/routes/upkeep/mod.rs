@@ -2,6 +2,7 @@
 
 pub(super) mod demo;
 pub(super) mod health;
+pub(super) mod home;
 pub(super) mod overview;
 pub(super) mod retention;
 pub(super) mod service;

@@ -27,6 +27,8 @@ struct EstateTasks {
     polls: Vec<RunningPoll>,
     /// The named lists that are announced or take answers.
     lists: Vec<RunningList>,
+    /// The committee's meetings that are still to be held, the next one first. Empty if the caller may not see the committee.
+    meetings: Vec<RunningMeeting>,
     /// The 20 duties that the caller's side has marked as done last, newest first.
     done: Vec<DoneTask>,
     /// The newest committee. Missing if there is none, or if the caller may not see it.
@@ -96,6 +98,18 @@ struct RunningList {
     note: BilingualText,
 }
 
+/// A meeting of the committee that is still to be held.
+#[derive(Serialize, ToSchema)]
+struct RunningMeeting {
+    id: String,
+    /// The title, with its day.
+    title: String,
+    /// Whether its agenda is posted.
+    tag: BilingualText,
+    /// Its hour and place.
+    note: String,
+}
+
 /// A duty that was marked as done.
 #[derive(Serialize, ToSchema)]
 struct DoneTask {
@@ -130,7 +144,8 @@ impl From<tasks::RunningPoll> for RunningPoll {
 }
 
 impl From<tasks::EstateTasks> for EstateTasks {
-    fn from(tasks::EstateTasks { today, tasks, polls, lists, done, term, voting_years }: tasks::EstateTasks) -> Self {
+    fn from(tasks::EstateTasks { today, tasks, polls, lists, meetings, done, term, voting_years }: tasks::EstateTasks) -> Self {
+        let to_meeting = |tasks::RunningMeeting { id, title, tag, note }| RunningMeeting { id, title, tag: tag.into(), note };
         let to_list =
             |list: tasks::RunningList| RunningList { id: list.id, title: list.title, kind: list.purpose, note: list.note.into() };
         let to_done = |done: tasks::DoneTask| DoneTask {
@@ -144,6 +159,7 @@ impl From<tasks::EstateTasks> for EstateTasks {
             tasks: tasks.into_iter().map(|task| EstateTask::new(task, today)).collect(),
             polls: polls.into_iter().map(RunningPoll::from).collect(),
             lists: lists.into_iter().map(to_list).collect(),
+            meetings: meetings.into_iter().map(to_meeting).collect(),
             done: done.into_iter().map(to_done).collect(),
             voting_years: voting_years.map(|(election, other)| VotingYears { election, other }),
             // Its number is left out, because the estate may have had committees that the service does not know.

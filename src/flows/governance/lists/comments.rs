@@ -114,9 +114,10 @@ pub(crate) fn answer_comment(
 ) -> Result<Comment> {
     list.check_not_erased(ctx)?;
     let mut comment = Comment::from_row(named_list::find_comment(ctx.conn, &list.row.id, number)?.ok_or(Error::NotFound)?)?;
-    let mut author = Person::default();
+    let (mut author, mut author_keys) = (Person::default(), Vec::new());
     if let Some(row) = named_list::find_line(ctx.conn, &list.row.id, &comment.row.id)? {
         let content = lines::decrypt_content(ctx, &row)?;
+        author_keys = content.signers().0.to_vec();
         for name in &content.names {
             author.add_name(name);
         }
@@ -143,6 +144,8 @@ pub(crate) fn answer_comment(
     statement::check_answer(&author, "reason", answer.reason.as_deref().unwrap_or_default())?;
     if let Some(earlier) = &comment.answer {
         take_downs::keep_replaced_answer(ctx, access, list, number, earlier, &answer)?;
+    } else {
+        trace::notify_of_answer(ctx, list, &author_keys)?;
     }
     named_list::set_answer(ctx.conn, &comment.row.id, &column::to_json(ANSWER_COLUMN, &answer)?)?;
     trace::log_action(ctx, access, list, Action::CommentAnswered, &[("number", number.into())])?;

@@ -36,14 +36,22 @@ pub(crate) fn can_notify_owners(ctx: &mut Context<'_>) -> Result<bool> {
 /// Sends an SMS to each of a voter's right holders, saying that somebody entered a line for them, so that they can notice a
 /// forgery. Returns whether any SMS was queued.
 pub(crate) fn notify_owner(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter) -> Result<bool> {
-    if list.row.purpose == Purpose::Petition || !ctx.sms.includes(LINE_ENTERED) {
+    notify_holders(ctx, list, &voter.holders, LINE_ENTERED)
+}
+
+/// Tells those who made a comment that it has an answer.
+pub(super) fn notify_of_answer(ctx: &mut Context<'_>, list: &NamedList, authors: &[String]) -> Result<()> {
+    notify_holders(ctx, list, authors, Topic::Decision(Decision::IssueAnswered)).map(drop)
+}
+
+fn notify_holders(ctx: &mut Context<'_>, list: &NamedList, holders: &[String], kind: Topic) -> Result<bool> {
+    if list.row.purpose == Purpose::Petition || !ctx.sms.includes(kind) {
         return Ok(false);
     }
-    let numbers = rolls::load_sms_numbers(ctx, &list.row.community_id, &voter.holders)?;
+    let numbers = rolls::load_sms_numbers(ctx, &list.row.community_id, holders)?;
     let mut phones: Vec<&str> = numbers.values().flatten().flatten().map(|phone| phone.as_str()).collect();
     phones.sort_unstable();
     phones.dedup();
-    let kind = LINE_ENTERED;
     let new_messages: Vec<NewMessage<'_>> = phones
         .into_iter()
         .map(|phone| NewMessage { kind, phone: Some(phone), values: &[], recipient: None, not_before: 0, expires_at: None })

@@ -140,8 +140,10 @@ fn raise_objections(ctx: &mut Context<'_>, claim: &Claim, person: &PersonalData,
             claim.number
         );
         let (name, contact) = (person.name.to_string(), person.phone.to_string());
-        let statement =
-            Statement { person: Objector { name, room: unit.to_string(), contact, flat: None, sign_in: None }, text: Zeroizing::new(text) };
+        let statement = Statement {
+            person: Objector { name, room: unit.to_string(), contact, flat: None, sign_in: None },
+            text: Zeroizing::new(text),
+        };
         reactions::after_late_claim(ctx, &poll.id, statement)?;
         count = count.saturating_add(1);
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use jiff::civil::Date;
+use jiff::civil::{Date, DateTime};
 use zeroize::Zeroizing;
 
 use crate::assembly::roll_import::typed;
@@ -47,7 +47,8 @@ fn name_pass_scope(community: &str) -> String {
 
 /// Whether `secret` is a pass for this phone that has not ended.
 pub(super) fn proves_phone(ctx: &Context<'_>, community: &str, secret: &str, phone: &str) -> bool {
-    pass::read_pass::<String>(ctx, &name_pass_scope(community), secret).is_ok_and(|key| key == digest_phone(ctx, community, phone))
+    pass::read_pass::<String>(ctx, &name_pass_scope(community), secret)
+        .is_ok_and(|key| key == digest_phone(ctx, community, phone))
 }
 
 /// The owner whose pass this is. `None` if it is no owner's pass, or has ended.
@@ -149,7 +150,7 @@ pub(crate) fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) 
 }
 
 fn to_due_day(filed_at: Millis) -> Option<Date> {
-    to_beijing_time(filed_at.saturating_add(PHONE_CHANGE_DUE_MS)).map(|time| time.date())
+    to_beijing_time(filed_at.saturating_add(PHONE_CHANGE_DUE_MS)).map(DateTime::date)
 }
 
 /// The day by which the claimant was promised an answer. Only a waiting change of number has one.

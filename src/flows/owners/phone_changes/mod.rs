@@ -1,6 +1,7 @@
 //! Changes of the number at which an owner gets SMS. Whoever has that number can act as the owner, and staff can set it.
 //!
-//! So [`save`] is the only function that writes a number. It logs each change, tells the old number ([`notices`]), ends the
+//! So [`save`] is the only function that gives a number; an owner can only take their own away ([`removal`]).
+//! It logs each change, tells the old number ([`notices`]), ends the
 //! owner's passes, and remembers the change, so that lists, petitions, nominations and polls can mark what it may have decided.
 //!
 //! A number also changes when nobody types one: a flat gets a right holder with another key, who has another number. The roll
@@ -9,6 +10,7 @@
 mod batch;
 mod history;
 pub(crate) mod notices;
+pub(crate) mod removal;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

@@ -27,6 +27,7 @@ pub(crate) fn list_buildings(ctx: &mut Context<'_>, community: &str) -> Result<V
 pub(crate) fn list_flats(ctx: &mut Context<'_>, community: &str, building: &str) -> Result<Vec<UnitAddress>> {
     let mut prefix = to_sort_key(building);
     prefix.truncate(prefix.len().saturating_sub(KEY_TAIL_LEN));
-    let rooms = roll_unit::list_rooms(ctx.conn, community, building, (&format!("{prefix}00"), &format!("{prefix}01")), MAX_FLATS)?;
+    let rooms =
+        roll_unit::list_rooms(ctx.conn, community, building, (&format!("{prefix}00"), &format!("{prefix}01")), MAX_FLATS)?;
     Ok(rooms.into_iter().map(|(stair, room)| UnitAddress { building: building.to_owned(), stair, room }).collect())
 }

@@ -14,7 +14,7 @@ use crate::election::roll::{DeveloperHolding, Roll, UnitAddress};
 use crate::flows::base::expiry;
 use crate::flows::base::vault::Vault;
 use crate::flows::owners::rolls::content::Unit;
-use crate::flows::owners::rolls::version::{compute_holder_keys, load_part};
+use crate::flows::owners::rolls::version::{compute_holder_keys, latest, load_part};
 use crate::flows::{Context, Error, Faults, Result, ResultExt as _};
 use crate::store::accounts::community;
 use crate::store::owners::roll;
@@ -165,6 +165,21 @@ pub(crate) fn load_voters(
     };
     let holder_keys = compute_holder_keys(ctx, community, &roll);
     Ok((roll, holder_keys))
+}
+
+/// The units of a right holder on the newest roll, in no order.
+pub(crate) fn list_held_units(ctx: &mut Context<'_>, community: &str, holder: &str) -> Result<Vec<Unit>> {
+    let Some(version) = latest(ctx, community)? else { return Ok(Vec::new()) };
+    let (vault, number) = (ctx.vault, version.number);
+    let mut units: Vec<Unit> = if is_indexed(ctx, community)? {
+        let mut search = Search { community, number, extent: &[], asked_keys: BTreeSet::new(), units: BTreeMap::new() };
+        search.add_keys(ctx, vec![derive_voter_key(vault, &[holder])])?;
+        search.units.into_values().collect()
+    } else {
+        Unit::list_by_version(ctx, community, number)?.into_iter().map(|(_, unit)| unit).collect()
+    };
+    units.retain(|unit| unit.list_holder_keys(vault, community).iter().any(|key| key == holder));
+    Ok(units)
 }
 
 /// What these addresses have been in any version that is kept.

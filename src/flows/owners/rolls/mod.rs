@@ -19,6 +19,7 @@ pub(crate) mod decide;
 pub(crate) mod decide_batch;
 pub(crate) mod effects;
 mod erase;
+pub(crate) mod flats;
 pub(crate) mod holders;
 pub(crate) mod import;
 pub(crate) mod import_changes;

@@ -273,6 +273,12 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
         until: RetentionLimit::TakeDown,
     },
     DataKind {
+        description: ["人在外地的业主申请投票时留的电话", "the number that an owner who is away leaves to be called back"],
+        purpose: ["回电话核对身份，告知办理结果", "the staff call to check who asks, and tell the outcome"],
+        audience: ["送通知单的工作人员，每次查看都留下记录", "the staff who deliver slips; each reading is logged"],
+        until: RetentionLimit::ResultFinal,
+    },
+    DataKind {
         description: ["投票资格码、为一次表决另存的手机号", "voting credentials, and a poll's copy of phone numbers"],
         purpose: ["印通知单、发验证码", "slips are printed and codes sent"],
         audience: ["资格码：小区的负责人；手机号：只有系统自己", "credentials: the chair; numbers: the service alone"],
@@ -316,8 +322,8 @@ pub(crate) const DATA_KINDS: &[DataKind] = &[
     },
     DataKind {
         description: [
-            "议事厅的问题、对记名表决等的异议：姓名、房号、联系方式、原文、照片",
-            "an issue, or an objection to a named list: name, room, contact, text, photos",
+            "议事厅的问题、对记名表决等的异议：姓名、房号、联系方式、原文和补充、照片，以及供本人在“我家”找到它的摘要",
+            "an issue, or an objection to a named list: name, room, contact, text, additions, photos, a keyed hash for “My home”",
         ],
         purpose: ["办理和答复；只公开摘要和答复", "it is handled and answered; only summary and replies are public"],
         audience: [

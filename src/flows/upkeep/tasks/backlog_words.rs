@@ -223,7 +223,10 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Stakes::High,
             Wording {
                 title: ["{} 户要纸质选票或新的通知单", "Requests for a paper ballot or a new slip: {}"],
-                hint: ["业主在手机上申请的，已经告诉业主第二天晚 7 点前办", "They asked on their phones, and were told: by 19:00 the next day"],
+                hint: [
+                    "业主在手机上申请的，已经告诉业主第二天晚 7 点前办",
+                    "They asked on their phones, and were told: by 19:00 the next day",
+                ],
                 button: ["去安排", "Arrange"],
                 screen: Screen::Poll("requests"),
             },

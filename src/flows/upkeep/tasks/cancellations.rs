@@ -20,7 +20,10 @@ const POST_CANCELLATION: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["告诉业主：《{}》已经取消", "Tell the owners that {} is cancelled"],
-        hint: ["通知已经写好；发布以后打印，贴在原来的公告旁边", "The notice is drafted. Post it, and hang it beside the earlier ones"],
+        hint: [
+            "通知已经写好；发布以后打印，贴在原来的公告旁边",
+            "The notice is drafted. Post it, and hang it beside the earlier ones",
+        ],
         button: ["去发布", "Post"],
         screen: Screen::Estate("board/new?cancelled=ID"),
     },

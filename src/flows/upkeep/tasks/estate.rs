@@ -77,8 +77,11 @@ fn describe_counted(ctx: &mut Context<'_>, community: &Community, backlog: &Back
         (BacklogKind::Claims, _) => {
             (task.waits_since, task.due) = (since, claims::find_earliest_due_day(ctx, &community.id)?);
             if task.due.is_some() {
-                task.hint = ["有业主要换手机号，页面答应了三天内答复", "An owner has a new number, and was promised an answer in three days"]
-                    .map(str::to_owned);
+                task.hint = [
+                    "有业主要换手机号，页面答应了三天内答复",
+                    "An owner has a new number, and was promised an answer in three days",
+                ]
+                .map(str::to_owned);
             }
         }
         _ => task.waits_since = since,

@@ -153,7 +153,12 @@ pub(super) fn list_coming_meetings(ctx: &mut Context<'_>, stored_term: &StoredTe
         let day = meetings::parse_stored_day(&row.day)?;
         if today <= day {
             let plan = meetings::parse_stored_plan(&row.plan)?;
-            coming.push(RunningMeeting { id: row.id, title: words::title(day), tag, note: format!("{} {}", plan.time, plan.place) });
+            coming.push(RunningMeeting {
+                id: row.id,
+                title: words::title(day),
+                tag,
+                note: format!("{} {}", plan.time, plan.place),
+            });
         }
     }
     Ok(coming)

@@ -57,7 +57,7 @@ pub(crate) fn send_code(ctx: &mut Context<'_>, poll: &CastingPoll, secret: &str)
 }
 
 /// Masks a phone number so that its owner can recognise it but nobody else can call it.
-pub(super) fn mask_phone(phone: &str) -> String {
+pub(crate) fn mask_phone(phone: &str) -> String {
     let digits: Vec<char> = phone.chars().collect();
     match (digits.first_chunk::<3>(), digits.last_chunk::<4>()) {
         (Some(first), Some(last)) if digits.len() >= 10 => {

@@ -81,7 +81,12 @@ pub(in crate::flows) fn pick_newest(rows: &[VoterRequest]) -> Vec<&VoterRequest>
 }
 
 /// `slips` are all of the voter's; `delivery_recorded_at` belongs to the valid one.
-pub(in crate::flows) fn judge(poll: &Poll, row: &VoterRequest, slips: &[Slip], delivery_recorded_at: Option<Millis>) -> RequestState {
+pub(in crate::flows) fn judge(
+    poll: &Poll,
+    row: &VoterRequest,
+    slips: &[Slip],
+    delivery_recorded_at: Option<Millis>,
+) -> RequestState {
     let state = match (row.ended_at, row.wants) {
         (None, _) => RequestState::Waiting,
         (Some(_), RequestKind::Paper) => RequestState::Closed,
@@ -114,7 +119,8 @@ fn find_canvasser(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Opt
     let voter = voter::by_number(ctx.conn, id, number)?.ok_or(Fault::Impossible("a request of nobody"))?;
     let needs_appointment = poll_staff::assigned_roles(ctx.conn, community, id)?.contains(&Role::Canvasser);
     let appointments = poll_staff::page(ctx.conn, id, ("", ""), i64::MAX)?;
-    let is_appointed = |account: &str| appointments.iter().any(|(row, _)| row.role == Role::Canvasser && row.account_id == account);
+    let is_appointed =
+        |account: &str| appointments.iter().any(|(row, _)| row.role == Role::Canvasser && row.account_id == account);
     let (mut names, mut buildings) = (Vec::new(), Vec::new());
     for person in membership::page(ctx.conn, community, ("", ""), i64::MAX)? {
         if person.membership.role == Role::Canvasser && (!needs_appointment || is_appointed(&person.membership.account_id)) {

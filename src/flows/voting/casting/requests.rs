@@ -265,7 +265,8 @@ fn add_callback(ctx: &mut Context<'_>, row: &mut VoterRequest, way: Way, phone: 
     let mut callbacks = open_callbacks(ctx, row)?;
     callbacks.retain(|callback| *callback.phone != phone);
     if callbacks.len() >= MAX_CALLBACKS {
-        let messages = ["这一户已经留了好几个电话；请直接打电话给工作人员", "Several numbers were left for this flat; call the staff"];
+        let messages =
+            ["这一户已经留了好几个电话；请直接打电话给工作人员", "Several numbers were left for this flat; call the staff"];
         return Err(fields::invalid_field("phone", "taken", messages));
     }
     callbacks.push(Callback { way, phone: Zeroizing::new(phone.to_owned()) });
@@ -309,11 +310,18 @@ pub(in crate::flows) fn end(
         let owner_phone = voters::phone(ctx, &voter)?.filter(|phone| !phones.contains(phone));
         phones.extend(owner_phone);
     }
-    phones.iter().try_for_each(|phone| messages::notify_of_decision(ctx, access.community(), Decision::RequestAnswered, phone, &[]))
+    phones
+        .iter()
+        .try_for_each(|phone| messages::notify_of_decision(ctx, access.community(), Decision::RequestAnswered, phone, &[]))
 }
 
 /// Ends a request that a visit at this time has met. A visit does not help an owner who is away, and does not meet a later request.
-pub(in crate::flows) fn end_at_door(ctx: &mut Context<'_>, voter: (&str, i64), kind: RequestKind, visited_at: Millis) -> Result<()> {
+pub(in crate::flows) fn end_at_door(
+    ctx: &mut Context<'_>,
+    voter: (&str, i64),
+    kind: RequestKind,
+    visited_at: Millis,
+) -> Result<()> {
     let row = voter_request::find_open_request(ctx.conn, voter, kind)?;
     match row.filter(|row| row.callbacks.is_none() && row.asked_at <= visited_at) {
         Some(row) => Ok(voter_request::set_end(ctx.conn, &row.id, Some(ctx.now))?),
@@ -351,9 +359,8 @@ pub(crate) fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll)
     rows.retain(|(row, voter)| !row.ends_with_vote || voter.point.as_ref().is_none_or(|point| !used_credentials.contains(point)));
     let requests = rows.into_iter().map(|(row, voter)| {
         let callbacks = open_callbacks(ctx, &row)?;
-        let is_asked = |way: &Way| {
-            (!row.is_remote && *way == Way::from(row.wants)) || callbacks.iter().any(|callback| callback.way == *way)
-        };
+        let is_asked =
+            |way: &Way| (!row.is_remote && *way == Way::from(row.wants)) || callbacks.iter().any(|callback| callback.way == *way);
         Ok(PendingRequest {
             ways: Way::ALL.iter().copied().filter(is_asked).collect(),
             due_at: due_at(poll, row.asked_at),

@@ -119,8 +119,8 @@ fn load_households(ctx: &mut Context<'_>, poll: &Poll, page: Vec<SlipSummary>) -
         let to_visit = |row: visit::Visit| -> Result<Visit> {
             let outcome = row.outcome;
             let visitor = names.get(&row.visited_by).cloned().unwrap_or_default();
-            let got_paper =
-                outcome == Outcome::WantsPaper && hand_overs.iter().any(|(number, at)| *number == row.number && *at >= row.visited_at);
+            let got_paper = outcome == Outcome::WantsPaper
+                && hand_overs.iter().any(|(number, at)| *number == row.number && *at >= row.visited_at);
             Ok(Visit { has_conflict: has_conflict(&row, outcome, &summary, valid_slip), got_paper, row, outcome, visitor })
         };
         let request_rows = asked.remove(&summary.number).unwrap_or_default();

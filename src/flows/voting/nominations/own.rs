@@ -70,7 +70,9 @@ pub(super) fn find_by_pass(ctx: &mut Context<'_>, number: &str, secret: &str) ->
     let row = nomination::by_number(ctx.conn, number)?.ok_or(Refusal::NominationUnknown)?;
     let (poll, owner) = polls::load_public(ctx, &row.poll_id)
         .and_then(|(poll, community)| Ok((poll, pass::authenticate_remembered(ctx, &community.id, secret)?)))
-        .map_err(|error| if matches!(error, Error::Refused(_) | Error::NotFound) { Refusal::NominationUnknown.into() } else { error })?;
+        .map_err(
+            |error| if matches!(error, Error::Refused(_) | Error::NotFound) { Refusal::NominationUnknown.into() } else { error },
+        )?;
     if owner.holder != row.holder || owner.phone_lender.is_some() {
         return Err(Refusal::NominationUnknown.into());
     }

@@ -605,7 +605,8 @@ export interface paths {
         put?: never;
         /**
          * Publish a progress report or the answer to an issue.
-         * @description If the staff reply to a closed issue without `closes`, the issue is reopened.
+         * @description If the staff reply to a closed issue without `closes`, the issue is reopened, unless it was withdrawn. The reporter is told by
+         *     SMS, where the registered templates allow it.
          */
         post: operations["issues_reply_to_issue"];
         delete?: never;
@@ -3531,6 +3532,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get the phone numbers that owners who are away have left with a request.
+         * @description The access is recorded in the audit log.
+         */
+        post: operations["voting_show_callbacks"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/polls/{poll}/voters": {
         parameters: {
             query?: never;
@@ -5261,7 +5282,7 @@ export interface paths {
         /** Get an office. */
         get: operations["offices_show_office"];
         /**
-         * Change an office's name or district.
+         * Change an office's name, district or address.
          * @description Only operators may do this.
          */
         put: operations["offices_update_office"];
@@ -5708,9 +5729,64 @@ export interface paths {
         put?: never;
         /**
          * Register as an owner.
-         * @description Owners use this if they are missing from the roll or wrongly listed. The reply does not reveal who is on the roll.
+         * @description Owners use this if they are missing from the roll or wrongly listed, or have another phone number. The reply does not reveal
+         *     who is on the roll. With an owner's pass in the header `Yepiao-Secret`, the claim is listed in that owner's 我家.
          */
         post: operations["claims_submit"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/claims/code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Request an SMS code, as a claimant.
+         * @description The code goes to the phone that is given. The roll is not read.
+         */
+        post: operations["claims_request_claimant_code"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/claims/pass": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Exchange the SMS code for a claimant's pass and claims. */
+        post: operations["claims_create_claimant_pass"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/flats": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** List an estate's buildings, and the units of one. */
+        get: operations["public_list_flats"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -5911,6 +5987,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/communities/{community}/initiator/resume": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Exchange the cookies `yepiao_initiator_…` for an initiator's pass.
+         * @description The pass is valid for twelve hours, and only for the petitions that this browser has opened.
+         */
+        get: operations["petitions_resume_initiator"];
+        put?: never;
+        post?: never;
+        /** Make this browser forget the petitions that it has opened. */
+        delete: operations["petitions_forget_initiator"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/communities/{community}/issues": {
         parameters: {
             query?: never;
@@ -5947,6 +6044,26 @@ export interface paths {
         get: operations["issues_show_public_issue"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/issues/{issue}/additions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add to your own issue, or withdraw your objection to a named list.
+         * @description Both are possible until the issue is closed. Somebody else's issue gives `404`.
+         */
+        post: operations["issues_add_to_issue"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6070,7 +6187,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get your own response to a list, as an owner. */
+        /**
+         * Get your own response to a list, as an owner.
+         * @description A signed vote needs a pass from a code. Other lists also take a remembered pass.
+         */
         get: operations["lists_show_own_line"];
         put?: never;
         /**
@@ -6080,6 +6200,8 @@ export interface paths {
          *
          *     If the staff gave the voter this phone number after the publication, the response is marked, and it does not replace one
          *     from another number.
+         *
+         *     A signed vote needs a pass from a code. Other lists also take a remembered pass, and mark the response `remembered`.
          */
         post: operations["lists_add_own_line"];
         delete?: never;
@@ -6149,6 +6271,83 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/communities/{community}/owner/home": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get your flats, what waits for you and what you did, as an owner.
+         * @description A remembered pass is enough. A former owner of the flat is refused.
+         */
+        get: operations["public_show_owner_home"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/owner/issues": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List your own issues, as an owner.
+         * @description These are the 20 newest that were raised with your pass, and the 20 newest that were raised with your name and number.
+         */
+        get: operations["issues_list_own_issues"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/owner/leave": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Make this browser forget an owner, or sign them out everywhere. */
+        post: operations["public_sign_owner_out"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/owner/objections": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List your own objections to an estate's polls, as an owner.
+         * @description These are the 20 newest that were raised with your pass, and the 20 newest that were raised with your name and number.
+         */
+        get: operations["public_list_own_objections"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/communities/{community}/owner/pass": {
         parameters: {
             query?: never;
@@ -6161,8 +6360,51 @@ export interface paths {
         /**
          * Exchange the SMS code for an owner's pass.
          * @description The pass is valid for an hour, in this estate. It ends earlier if the staff change the owner's phone number.
+         *     With `remember`, the reply also sets the cookie `yepiao_owner`.
          */
         post: operations["public_create_owner_pass"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/owner/phone": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Remove your mobile numbers from the roll, as an owner.
+         * @description It needs a pass from a code, and ends all of the owner's passes. Polls and petitions keep the numbers that they have frozen,
+         *     and a roll file that lists the number brings it back. Nothing happens if the roll has no number of this owner.
+         */
+        delete: operations["public_remove_owner_phone"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/communities/{community}/owner/resume": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Exchange the cookie `yepiao_owner` for a pass for each owner whom it remembers.
+         * @description Such a pass is valid for an hour. Routes that need a fresh code refuse it with `owner_code_needed`. Without a cookie, both
+         *     lists are empty.
+         */
+        get: operations["public_resume_owners"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -6202,7 +6444,7 @@ export interface paths {
         /**
          * Open a petition, as an owner.
          * @description No approval is needed, and the initiator becomes the first signer. The petition keeps the current roll, phone numbers and
-         *     threshold, even if they change later.
+         *     threshold, even if they change later. The reply sets a cookie, which leads back to this petition.
          */
         post: operations["petitions_open_petition"];
         delete?: never;
@@ -7075,6 +7317,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/public/polls/{poll}/nominations/own": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get one's newest nomination in a poll, with an owner's pass. */
+        get: operations["nominations_show_own_nomination"];
+        put?: never;
+        /**
+         * Stand as a candidate, with an owner's pass.
+         * @description If somebody has recommended the owner, this is their consent. The pass must come from a code to the owner's own phone.
+         */
+        post: operations["nominations_submit_own_nomination"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/public/polls/{poll}/notices": {
         parameters: {
             query?: never;
@@ -7110,6 +7373,27 @@ export interface paths {
          * @description The reply does not reveal whether the person is on the roll. Repeating an unanswered objection returns its existing number.
          */
         post: operations["public_raise"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/polls/{poll}/objections/{objection}/additions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add to your own objection, or withdraw it.
+         * @description Both are possible until it is answered. A withdrawn objection no longer holds up the poll. One that is about a ballot cannot be
+         *     withdrawn. Somebody else's objection gives `404`.
+         */
+        post: operations["public_add_to_objection"];
         delete?: never;
         options?: never;
         head?: never;
@@ -7538,6 +7822,28 @@ export interface paths {
          *     duplicate. The rate limit is the same as for sign-in attempts.
          */
         post: operations["voting_request_by_address"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/public/polls/{poll}/voter-requests/own": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Get the state of a request. */
+        get: operations["voting_show_own_request"];
+        put?: never;
+        /**
+         * Ask for a slip or a paper ballot, and learn who will bring it and when.
+         * @description Notifies the staff; nothing is voided. A repeated request creates no duplicate, and returns a ticket for the open one. The rate
+         *     limit is the same as for sign-in attempts.
+         */
+        post: operations["voting_create_own_request"];
         delete?: never;
         options?: never;
         head?: never;
@@ -8930,7 +9236,14 @@ export interface components {
             created_at: string;
             /** Format: date-time */
             decided_at?: string;
+            /**
+             * Format: date
+             * @description The day by which the claimant was promised an answer. Only a waiting change of number has one.
+             */
+            due_on?: string;
             id: string;
+            /** @description Whether it asks for nothing but another phone number. */
+            is_phone_change: boolean;
             /** @description The reference number that was given to the claimant. */
             number: string;
             /**
@@ -8967,7 +9280,14 @@ export interface components {
             created_at: string;
             /** Format: date-time */
             decided_at?: string;
+            /**
+             * Format: date
+             * @description The day by which the staff answer. Only a waiting change of number has one.
+             */
+            due_on?: string;
             files: components["schemas"]["KeptFile"][];
+            /** @description Whether it asks for nothing but another phone number. */
+            is_phone_change: boolean;
             number: string;
             /**
              * @description Reason for a rejection.
@@ -8976,6 +9296,7 @@ export interface components {
             reason?: "not_proven" | "unreadable" | "other_holder" | "unit_unknown" | "repeated" | "nothing_to_change";
             /** @enum {string} */
             state: "open" | "confirmed" | "rejected" | "withdrawn";
+            unit: components["schemas"]["Unit"];
         };
         /** @description A claimant's personal data. */
         Claimant: {
@@ -8983,6 +9304,31 @@ export interface components {
             answer?: string;
             name: string;
             note?: string;
+            phone: string;
+        };
+        /** @description The reply to a request for a code. It does not reveal whether a claim has this phone. */
+        ClaimantChallenge: {
+            /** @description Identifies this request. Send it back together with the code. */
+            challenge: string;
+        };
+        /** @description A pass for one phone, with the claims that were filed with it. */
+        ClaimantPass: {
+            /** @description Newest first, at most 50. */
+            claims: components["schemas"]["OwnClaim"][];
+            /** @description For an hour it opens these claims in the header `Yepiao-Secret`, and proves the phone of a new one as `phone_pass`. */
+            secret: string;
+        };
+        /** @description The phone that is to get a code. */
+        ClaimantPhone: {
+            /** @description A mainland China mobile number. */
+            phone: string;
+        };
+        /** @description A phone with the code that it received. */
+        ClaimantProof: {
+            /** @description The `challenge` returned when the code was requested. */
+            challenge: string;
+            /** @description The six-digit code from the SMS. */
+            code: string;
             phone: string;
         };
         /** @description The reply to a request for a code. It does not reveal whether the roll has a phone number for this person. */
@@ -9304,6 +9650,12 @@ export interface components {
             /** @description The tracker (查票码) of an electronic ballot. Missing for a paper ballot. */
             tracker?: string;
         };
+        /** @description A request that was recorded. */
+        CreatedOwnRequest: {
+            request: components["schemas"]["OwnRequest"];
+            /** @description Shows the request's state when it is sent in `Yepiao-Secret`. It gives no other access. */
+            ticket: string;
+        };
         /** @description A new token. It cannot be shown again. */
         CreatedProgramToken: {
             id: string;
@@ -9337,6 +9689,8 @@ export interface components {
         DealingShown: {
             /** Format: date-time */
             at: string;
+            /** @description Present and true if it dates a handing in or an acceptance before the day of the count. Such a record meets no deadline. */
+            before_count?: boolean;
             /** @enum {string} */
             event: "asked" | "handed_in" | "returned" | "accepted" | "refused";
             id: string;
@@ -9454,6 +9808,8 @@ export interface components {
              * @description The voter's number on the roll.
              */
             number: number;
+            /** @description What the owner has asked for on the phone and has not got yet. Voting does not change it. */
+            requests?: components["schemas"]["DoorRequest"][];
             /** @example 501 */
             room: string;
             /** @description The serial on the slip's stub. For a replacement slip, it is missing until the voting has ended. */
@@ -9481,6 +9837,19 @@ export interface components {
             photo_rule: components["schemas"]["PhotoRule"];
             /** @description The number of households that could not be reached and are not yet listed in a public notice. */
             unreachable: number;
+        };
+        /** @description A request for a new slip or a paper ballot. */
+        DoorRequest: {
+            /** @description Whether the owner is away, and waits for a call instead of a visit. */
+            away: boolean;
+            /**
+             * Format: date-time
+             * @description The time that the owner was promised.
+             */
+            due: string;
+            /** @enum {string} */
+            state: "waiting" | "ready" | "delivered" | "sent" | "closed" | "expired";
+            wants: components["schemas"]["VoterWants"];
         };
         /** @description A withdrawal from a number that the staff changed in the 90 days before the petition. It may not be the owner's. */
         DoubtfulWithdrawal: {
@@ -9536,6 +9905,18 @@ export interface components {
             /** Format: date-time */
             ends: string;
         };
+        /** @description An owner in the cookie who has to enter a code again. */
+        EndedSignIn: {
+            /**
+             * Format: date-time
+             * @description When the number was last changed. Only with `number_changed`.
+             */
+            changed_at?: string;
+            id: string;
+            name: string;
+            reason: components["schemas"]["SignInEnd"];
+            unit: components["schemas"]["Address"];
+        };
         /** @description The result of recording an owner's response to a list. */
         EnteredListLine: {
             /** @description Whether this line counts. False if the owner has a line that was signed later. */
@@ -9584,6 +9965,13 @@ export interface components {
             /** Format: date-time */
             since: string;
         };
+        /** @description Addresses on the newest roll. They say nothing about who owns a unit. */
+        EstateFlats: {
+            /** @description Empty without a roll. */
+            buildings: string[];
+            /** @description The first 2,000 units of the building that was asked for. */
+            flats: components["schemas"]["Address"][];
+        };
         /** @description A public poll of an estate. */
         EstatePoll: {
             /**
@@ -9594,6 +9982,11 @@ export interface components {
             id: string;
             /** @description Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled. */
             never_began?: boolean;
+            /**
+             * Format: date-time
+             * @description When the voting begins. Missing until the date is announced.
+             */
+            opens?: string;
             /** @enum {string} */
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
             /** @description The poll's title. If only some buildings or stairs vote, their names follow. */
@@ -9677,6 +10070,8 @@ export interface components {
             done: components["schemas"]["DoneTask"][];
             /** @description The named lists that are announced or take answers. */
             lists: components["schemas"]["RunningList"][];
+            /** @description The committee's meetings that are still to be held, the next one first. Empty if the caller may not see the committee. */
+            meetings: components["schemas"]["RunningMeeting"][];
             /** @description The polls that are neither filed nor cancelled: first those that are being voted on or counted, then the oldest. */
             polls: components["schemas"]["RunningPoll"][];
             /** @description The caller's own tasks, most urgent first, and then those of others in the same order. */
@@ -9801,6 +10196,11 @@ export interface components {
         };
         /** @description An issue as the staff and the property company see it. */
         HandledIssue: components["schemas"]["PublicIssue"] & {
+            /**
+             * Format: date-time
+             * @description When the reporter last added to the text, if they did.
+             */
+            added_at?: string;
             /** @description The reporter's masked name, for example `王**`. The property company does not get it. */
             name?: string;
             /**
@@ -9813,6 +10213,11 @@ export interface components {
         HandledIssues: {
             /** @description The items, in a fixed order. */
             items: (components["schemas"]["PublicIssue"] & {
+                /**
+                 * Format: date-time
+                 * @description When the reporter last added to the text, if they did.
+                 */
+                added_at?: string;
                 /** @description The reporter's masked name, for example `王**`. The property company does not get it. */
                 name?: string;
                 /**
@@ -9912,6 +10317,49 @@ export interface components {
              * @description The current year or one of the next two. Neither the program nor the file of `--holidays` may have it.
              */
             year: number;
+        };
+        /** @description A list, as it concerns one owner. */
+        HomeList: {
+            id: string;
+            /** @enum {string} */
+            purpose: "opinion" | "comments" | "petition" | "signed_vote";
+            response?: components["schemas"]["HomeResponse"];
+            /** @description Whether the flats have co-owners, who may have given the response. */
+            shared: boolean;
+            /** @description Whether an owner can answer now. */
+            takes_lines: boolean;
+            title: string;
+        };
+        /** @description The latest response for an owner's flats, in brief. */
+        HomeResponse: {
+            /** @description How many of these comments have an answer. */
+            answered: number;
+            /** Format: date-time */
+            at: string;
+            /** @description The options that were chosen in a survey. Always empty for a signed vote. */
+            chosen: string[];
+            /** @description The number of comments on a draft. */
+            comments: number;
+            /** @description Whether the staff entered it. */
+            entered: boolean;
+            /** @description Whether the list's route `own` gives a receipt for it. */
+            has_receipt: boolean;
+            /** @description Whether the owner was taken off the list's roll, so that it does not count. */
+            left_out: boolean;
+            withdrawn: boolean;
+        };
+        /** @description One of an owner's units. */
+        HomeUnit: {
+            address: components["schemas"]["Address"];
+            /**
+             * Format: int64
+             * @description The area in 0.01 m².
+             */
+            area: number;
+            /** @description The masked names of the other right holders. */
+            co_owners: string[];
+            /** @enum {string} */
+            purpose: "residential" | "shop" | "parking" | "storage";
         };
         /** @description Where a frozen notice has been posted so far. */
         Hung: {
@@ -10079,15 +10527,18 @@ export interface components {
              */
             summary: string;
         };
-        /** @description A new issue. The reporter is not checked against the owner roll. The text and the personal details are not published. */
+        /**
+         * @description A new issue. The text and the personal details are not published. Without an owner's pass, `name`, `room` and `contact` are
+         *     required, and are not checked against the owner roll. With a pass they are taken from the roll.
+         */
         IssueBody: {
             /** @description A phone number or another way to reach the reporter. */
-            contact: string;
+            contact?: string;
             /** @description To object to a published named list, give its id. */
             list?: string | null;
             /** @description The reporter's name. Stored encrypted, like `room`, `contact` and `text`. */
-            name: string;
-            room: string;
+            name?: string;
+            room?: string;
             /** @description Which of `name`, `room` and `contact` the property company may see. By default none. */
             shares?: string[];
             /** @description A description of the problem. The property company can read it if the issue is assigned to the company. */
@@ -10107,6 +10558,9 @@ export interface components {
             room: string;
             /** @description The details that the reporter agreed to share with the property company. */
             shares: ("name" | "room" | "contact")[];
+            /** @description Whether the reporter was signed in as an owner. If not, name, room and contact are as somebody typed them. */
+            signed_in: boolean;
+            /** @description With the reporter's additions. */
             text: string;
         };
         /** @description The number of issues across all pages. */
@@ -10123,6 +10577,11 @@ export interface components {
              * @description The number of issues that the staff have not accepted yet. `open` includes them.
              */
             waiting: number;
+            /**
+             * Format: int64
+             * @description Among the objections to one list, the number that were withdrawn, if any. `closed` includes them.
+             */
+            withdrawn?: number;
         };
         /** @description A meeting, named list or poll that resulted from an issue. */
         IssueLink: {
@@ -10236,6 +10695,14 @@ export interface components {
             due: string;
             /** @enum {string} */
             period: "roll" | "candidates" | "notice" | "vote_window" | "result_publish" | "result_comment" | "filing";
+        };
+        /** @description What a party has last said about an issue. */
+        LatestIssueReply: {
+            /** @enum {string} */
+            party: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
+            /** @description Whether the staff entered it on the party's behalf (代录). */
+            relayed: boolean;
+            text: string;
         };
         /**
          * @description A second factor that the voter types.
@@ -10514,7 +10981,7 @@ export interface components {
             /** @description The name of the staff member who entered the line. */
             entered_by?: string;
             id: string;
-            marks: ("changed_number" | "kept_over_changed_number" | "replaces_own_line" | "replaces_entered_line" | "entered_late" | "entered_again")[];
+            marks: ("changed_number" | "kept_over_changed_number" | "replaces_own_line" | "replaces_entered_line" | "entered_late" | "entered_again" | "remembered")[];
             /** @description Whether the staff have corrected the line as a typing mistake. */
             mistyped: boolean;
             name: string;
@@ -10677,7 +11144,7 @@ export interface components {
             at: string;
             /** @description For each question, the indexes of all chosen options. Of several, `answers` has only the first. */
             choices: number[][];
-            marks: ("changed_number" | "kept_over_changed_number" | "replaces_own_line" | "replaces_entered_line" | "entered_late" | "entered_again")[];
+            marks: ("changed_number" | "kept_over_changed_number" | "replaces_own_line" | "replaces_entered_line" | "entered_late" | "entered_again" | "remembered")[];
             name: string;
             units: components["schemas"]["Address"][];
             /** @enum {string} */
@@ -10757,6 +11224,8 @@ export interface components {
             files: components["schemas"]["KeptFile"][];
             /** @description Whether one of them has the claimant's name, in any script and case. */
             is_name_on_roll: boolean;
+            /** @description Whether the claimant entered a code that went to the phone they gave. That says nothing about who they are. */
+            is_phone_proven: boolean;
             /** @description The unit's right holders; missing if the unit is not on the roll. */
             on_roll?: components["schemas"]["OnRoll"][];
         };
@@ -11104,7 +11573,7 @@ export interface components {
              * @description The message's template, which shows what the message is about.
              * @enum {string}
              */
-            template: "code" | "trial" | "slip_sent" | "slip_voided" | "ballot_received" | "ballot_voided" | "paper_received" | "vote_reminder" | "claim_confirmed" | "claim_rejected" | "nomination_accepted" | "nomination_rejected" | "objection_answered" | "line_entered" | "phone_changed";
+            template: "code" | "trial" | "slip_sent" | "slip_voided" | "ballot_received" | "ballot_voided" | "paper_received" | "vote_reminder" | "claim_confirmed" | "claim_rejected" | "nomination_accepted" | "nomination_rejected" | "objection_answered" | "line_entered" | "issue_answered" | "request_answered" | "phone_changed";
         };
         /** @description The parts of the minutes that the service cannot fill in itself. */
         Minutes: {
@@ -11233,6 +11702,13 @@ export interface components {
              */
             position: number;
         };
+        /** @description More words about your own issue or objection, or the withdrawal of an objection. */
+        NewAddition: {
+            /** @description It is appended to the text under today's date, and is not published. A withdrawal needs none. */
+            text?: string;
+            /** @description Whether this withdraws the objection. That cannot be undone, and takes a pass from a code, not a remembered one. */
+            withdraws?: boolean;
+        };
         /** @description An answer to an objection. All its fields are published. */
         NewAnswer: {
             /** @description The text of the answer, including its reasoning. */
@@ -11320,6 +11796,8 @@ export interface components {
              * @example certificate
              */
             basis: string;
+            /** @description Whether the claimant is on the roll and asks for nothing but `phone` as their number. The staff answer within three days. */
+            is_phone_change?: boolean | null;
             /**
              * @description The name as written on the document.
              * @example 王小明
@@ -11329,6 +11807,8 @@ export interface components {
             note?: string | null;
             /** @description A mainland China mobile number. It is stored encrypted. */
             phone: string;
+            /** @description The pass from `…/claims/pass`. If it is valid for `phone`, the staff see that the claimant has this phone. */
+            phone_pass?: string | null;
             unit: components["schemas"]["Unit"];
         };
         /** @description The mapping from the file's columns to roll fields. */
@@ -11718,7 +12198,10 @@ export interface components {
              */
             kind: string;
         };
-        /** @description An objection to be submitted. The objector is not looked up on the roll. */
+        /**
+         * @description An objection to be submitted. Without an owner's pass, `name`, `room` and `contact` are required, and the objector is not looked
+         *     up on the roll. With a pass they are taken from the roll.
+         */
         NewObjection: {
             /**
              * @description `roll`, `candidates`, `notice`, `ballot` (我没投过: the objector is listed as having voted but did not) or `result`.
@@ -11726,12 +12209,12 @@ export interface components {
              */
             about: string;
             /** @description Phone number or another way to reach the objector. Stored encrypted. */
-            contact: string;
+            contact?: string;
             flat?: components["schemas"]["Unit"] | null;
             /** @description The objector's name (姓名). Stored encrypted, and published masked, like `王**`. */
-            name: string;
+            name?: string;
             /** @description The objector's room number (房号). Stored encrypted. */
-            room: string;
+            room?: string;
             /** @description The objection's text, stored encrypted. Only a summary is published, together with the answer. */
             text: string;
         };
@@ -11781,6 +12264,8 @@ export interface components {
         };
         /** @description A new street office or district. */
         NewOffice: {
+            /** @description Where it receives owners, in up to 200 characters. The initiators of petitions see it. */
+            address?: string | null;
             /** @description The id of a street office's district. */
             district?: string | null;
             /**
@@ -11820,6 +12305,20 @@ export interface components {
             id: string;
             /** @description Set to true to withdraw the earlier response. Comments on a draft cannot be withdrawn. */
             withdraw?: boolean;
+        };
+        /** @description A request. It names the home by either `unit` or `session`. */
+        NewOwnRequest: {
+            /**
+             * @description The number on which the staff call back: a mobile, or a number abroad with `+`. Needed for `sms`, `post` and `proxy`, and
+             *     refused otherwise.
+             * @example 13900002468
+             */
+            phone?: string | null;
+            /** @description The voting session of somebody who has the slip. */
+            session?: string | null;
+            unit?: components["schemas"]["Unit"] | null;
+            /** @enum {string} */
+            way: "slip" | "paper" | "sms" | "post" | "proxy";
         };
         /** @description The reason for restarting a count. */
         NewPaperRestart: {
@@ -12321,6 +12820,8 @@ export interface components {
         };
         /** @description An objection in the staff's list. */
         ObjectionListed: components["schemas"]["ObjectionShown"] & {
+            /** @description Whether it waits for its answer and the objector has added to the text. */
+            added_to: boolean;
             /** @description Whether the objection came after the announcement. If so, the answer must state the people and area it could affect. */
             late: boolean;
             /**
@@ -12336,6 +12837,9 @@ export interface components {
             flat?: components["schemas"]["Address"];
             name: string;
             room: string;
+            /** @description Whether the objector was signed in as an owner. If not, name, room and contact are as somebody typed them. */
+            signed_in: boolean;
+            /** @description With the objector's additions. */
             text: string;
         };
         /** @description The public view of an objection. */
@@ -12355,6 +12859,11 @@ export interface components {
              * @enum {string}
              */
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+            /**
+             * Format: date-time
+             * @description When the objector withdrew it. It then needs no answer. Missing again if it gets one all the same.
+             */
+            withdrawn_at?: string;
         };
         /** @description The reference number of a new objection. The answer will use this number. */
         ObjectionTaken: {
@@ -12427,8 +12936,10 @@ export interface components {
             /** @description The street office's id. */
             office: string;
         };
-        /** @description An office's name and district. */
+        /** @description An office's name, district and address. */
         OfficeUpdate: {
+            /** @description Up to 200 characters. Without it, the address stays; an empty one removes it. */
+            address?: string | null;
             /** @description The id of a street office's district. Without it, the office belongs to none. */
             district?: string | null;
             name: string;
@@ -12626,6 +13137,26 @@ export interface components {
             /** @description Missing for more than 200 estates, unless `complete=true` was sent. */
             figures?: components["schemas"]["OverviewFigures"];
         };
+        /** @description One of a person's own claims. */
+        OwnClaim: {
+            /** @description The staff's answer. */
+            answer?: string;
+            /** Format: date-time */
+            created_at: string;
+            /** Format: date-time */
+            decided_at?: string;
+            /**
+             * Format: date
+             * @description The day by which the staff answer. Only a waiting change of number has one.
+             */
+            due_on?: string;
+            /** @description Whether it asks for nothing but another phone number. */
+            is_phone_change: boolean;
+            number: string;
+            /** @enum {string} */
+            state: "open" | "confirmed" | "rejected" | "withdrawn";
+            unit: components["schemas"]["Unit"];
+        };
         /** @description Where a code is to go. */
         OwnCodeRequest: {
             /** @description The number that is to replace the account's. Leave it out for a code to the number that the account has. */
@@ -12644,6 +13175,32 @@ export interface components {
         OwnHandOvers: {
             hand_overs: components["schemas"]["OwnHandOver"][];
         };
+        /** @description An issue, or an objection to a named list, as its raiser sees it. */
+        OwnIssue: {
+            /** Format: date-time */
+            at: string;
+            /** @description The id of the named list, if the issue is an objection to one. */
+            list?: string;
+            /** Format: int64 */
+            number: number;
+            overdue: boolean;
+            /** @description The newest reply that was not taken down. */
+            reply?: components["schemas"]["LatestIssueReply"];
+            /** @description False if somebody typed the owner's name and number without signing in. */
+            signed_in: boolean;
+            /** @enum {string} */
+            state: "new" | "open" | "closed";
+            /** @description The staff's summary. Missing until they accept the issue. */
+            summary?: string;
+            /** @description The owner's own words, with their additions. */
+            text: string;
+            withdrawn: boolean;
+        };
+        /** @description An owner's issues and objections to named lists. */
+        OwnIssues: {
+            /** @description Newest first. */
+            items: components["schemas"]["OwnIssue"][];
+        };
         /** @description A voter's latest response. */
         OwnLine: {
             answers: (number | null)[];
@@ -12656,7 +13213,7 @@ export interface components {
             choices: number[][];
             comment?: components["schemas"]["ListRemark"];
             /** @description `kept_over_changed_number`: a response from a changed phone number did not replace this one. */
-            marks: ("changed_number" | "kept_over_changed_number" | "replaces_own_line" | "replaces_entered_line" | "entered_late" | "entered_again")[];
+            marks: ("changed_number" | "kept_over_changed_number" | "replaces_own_line" | "replaces_entered_line" | "entered_late" | "entered_again" | "remembered")[];
             /** @enum {string} */
             way: "phone" | "door" | "paper" | "mandate";
             withdrawn: boolean;
@@ -12679,6 +13236,11 @@ export interface components {
              *     0.4.0 ended the list.
              */
             receipts: components["schemas"]["ListReceipt"][];
+            /**
+             * Format: int64
+             * @description What these flats pay of a signed vote's cost, in fen (0.01 yuan). Missing if no shares are saved.
+             */
+            share?: number;
             /** @description The flats for which the owner answers. */
             units: components["schemas"]["Address"][];
         };
@@ -12701,10 +13263,70 @@ export interface components {
              */
             version: number;
         };
+        /** @description An owner's newest nomination in one poll. */
+        OwnNominationRow: {
+            /** Format: date-time */
+            created_at: string;
+            /** @description The poll's id. */
+            poll: string;
+            poll_title: string;
+            /** @enum {string} */
+            standing: "awaits_consent" | "in_review" | "accepted" | "rejected" | "withdrawn";
+        };
+        /** @description An objection to a poll, as the objector sees it. */
+        OwnObjection: {
+            /** @enum {string} */
+            about: "roll" | "candidates" | "notice" | "ballot" | "result";
+            answer?: string;
+            /** Format: date-time */
+            at: string;
+            /**
+             * @description Missing until the objection is answered, like `answer`.
+             * @enum {string}
+             */
+            decision?: "upheld" | "partly" | "rejected";
+            /** Format: int64 */
+            number: number;
+            /** @description The poll's id. */
+            poll: string;
+            poll_title: string;
+            /** @description False if somebody typed the owner's name and number without signing in. */
+            signed_in: boolean;
+            /** @description The owner's own words, with their additions. */
+            text: string;
+            withdrawn: boolean;
+        };
+        /** @description An owner's objections to the estate's polls. */
+        OwnObjections: {
+            /** @description Newest first. */
+            items: components["schemas"]["OwnObjection"][];
+        };
         /** @description An initiator's petitions. */
         OwnPetitions: {
             /** @description Newest first. */
             items: components["schemas"]["Petition"][];
+        };
+        /** @description What became of a request for a slip or a paper ballot. Nothing in it depends on whether the home has voted. */
+        OwnRequest: {
+            /** @description The name of the canvasser who will come. Missing if the building has none, or if no visit is pending. */
+            canvasser?: string;
+            /** @description The name of the poll's contact. */
+            contact_name?: string;
+            /** @description The phone number of the poll's contact. */
+            contact_phone?: string;
+            /**
+             * Format: date-time
+             * @description By when the staff are to come or to call. Only in the states `waiting` and `ready`.
+             */
+            due?: string;
+            /** @description The poll's id. */
+            poll: string;
+            /** Format: date-time */
+            since: string;
+            /** @enum {string} */
+            state: "waiting" | "ready" | "delivered" | "sent" | "closed" | "expired";
+            /** @enum {string} */
+            way: "slip" | "paper" | "sms" | "post" | "proxy";
         };
         /** @description A voter's estimated share of the amount of a matter or of an offer. */
         OwnShare: {
@@ -12790,12 +13412,43 @@ export interface components {
             /** @description Set to true if `phone` takes the place of the known mobile numbers. Otherwise they are kept behind it. */
             replaces_phones?: boolean;
         };
+        /** @description What concerns one owner. It is the same whether or not they have cast a secret ballot, or signed or opened a petition. */
+        OwnerHome: {
+            claims: components["schemas"]["OwnClaim"][];
+            issues: components["schemas"]["OwnIssue"][];
+            /** @description The lists that ask the owner now, and those with a response for their flats. Of the ended lists, the newest 20 are searched. */
+            lists: components["schemas"]["HomeList"][];
+            nominations: components["schemas"]["OwnNominationRow"][];
+            objections: components["schemas"]["OwnObjection"][];
+            /** @description The owner's masked number. Missing if the roll has none, and the code went to a co-owner. */
+            phone?: string;
+            /**
+             * Format: date-time
+             * @description When the number was last changed, or given after the estate's first roll.
+             */
+            phone_changed_at?: string;
+            /** @description The ids of the polls that cover one of these units, from the publication of the roll until the voting ends. */
+            polls: string[];
+            /** @description Requests for a slip or a paper ballot for the owner's flats. */
+            requests: components["schemas"]["OwnRequest"][];
+            /**
+             * @description The owner's units on the newest roll. Without an ID number on the roll, or with a co-owner's phone, only the one that was
+             *     named at the sign-in.
+             */
+            units: components["schemas"]["HomeUnit"][];
+        };
         /** @description A pass with which an owner acts on the estate's page. */
         OwnerPass: {
             /** Format: date-time */
             expires_at: string;
+            /** @description Tells the owners in one browser apart. */
+            id: string;
+            /** @description The name as the roll has it. */
+            name: string;
             /** @description Send this value in the header `Yepiao-Secret`. */
             secret: string;
+            /** @description The flat that the owner named, as the roll spells it. */
+            unit: components["schemas"]["Address"];
         };
         /** @description An owner's flat and name, with the code that they received. */
         OwnerProof: {
@@ -12808,6 +13461,8 @@ export interface components {
              * @example 王小明
              */
             name: string;
+            /** @description Whether this browser is to remember the owner for 180 days, in a cookie. A former owner is not remembered. */
+            remember?: boolean | null;
             unit: components["schemas"]["Unit"];
         };
         /** @description Flat and name of an owner who requests another code. */
@@ -12820,6 +13475,13 @@ export interface components {
              */
             name: string;
             unit: components["schemas"]["Unit"];
+        };
+        /** @description Whom to sign out. */
+        OwnerSignOut: {
+            /** @description Also ends the passes and cookies of the owner whose pass is sent, in every browser. The pass must be for a code. */
+            everywhere?: boolean | null;
+            /** @description The `id` of the owner whom this browser is to forget. Without it, the browser forgets all. */
+            id?: string | null;
         };
         /** @description A text suggests a matter of the owners (民法典 278) if it contains one of `acts` and one of `objects`. */
         OwnersMatterCue: {
@@ -13142,6 +13804,8 @@ export interface components {
         };
         /** @description A petition (联名), without the signers' names. */
         Petition: {
+            /** @description The id of the newest public poll that answers it, unless that was cancelled. */
+            answering_poll?: string;
             /**
              * @description Whether the area in `signed` is only a lower bound: it is rounded down to a whole percent of the total, or withheld. Only
              *     the initiator and supervisors get the exact area.
@@ -13232,6 +13896,8 @@ export interface components {
             readers: components["schemas"]["PetitionReader"][];
             /** @description The valid signatures, in order of arrival. */
             signatures: components["schemas"]["PetitionSignature"][];
+            /** @description Where to take the table. Missing if the estate belongs to no street office. */
+            street_office?: components["schemas"]["SupervisingOffice"];
         };
         /** @description The pass of a signer or of an initiator. */
         PetitionPass: {
@@ -13812,6 +14478,11 @@ export interface components {
             summary?: string;
             /** @description Present if the staff have replaced the summary. */
             summary_replaced?: components["schemas"]["TakeDownMark"];
+            /**
+             * Format: date-time
+             * @description When the objector withdrew the objection. It is then `closed`, and lacks `summary` and `party` if it was never accepted.
+             */
+            withdrawn_at?: string;
         };
         /** @description A page of issues, with the counts for all pages. */
         PublicIssues: {
@@ -13857,6 +14528,11 @@ export interface components {
                 summary?: string;
                 /** @description Present if the staff have replaced the summary. */
                 summary_replaced?: components["schemas"]["TakeDownMark"];
+                /**
+                 * Format: date-time
+                 * @description When the objector withdrew the objection. It is then `closed`, and lacks `summary` and `party` if it was never accepted.
+                 */
+                withdrawn_at?: string;
             }[];
             /** @description `cursor` for the next page; missing on the last page. */
             next?: string;
@@ -13969,6 +14645,10 @@ export interface components {
             restorations?: components["schemas"]["LogRestoration"][];
             /** @description Whether the roll has corrections that are currently public. */
             roll_corrected?: boolean;
+            /** @description Whether owners who are away can ask for their slip by SMS. */
+            slip_by_sms?: boolean;
+            /** @description Whether owners can ask for a new slip or a paper ballot: from the making of the slips until the voting ends. */
+            takes_requests?: boolean;
         };
         PublicTerm: {
             /** @description The alternate members, in the order in which they fill vacancies. */
@@ -14151,6 +14831,16 @@ export interface components {
              */
             release: string;
         };
+        /** @description What a browser's cookie gives. */
+        RememberedInitiator: {
+            /** @description Missing if the browser has opened no petition. */
+            pass?: components["schemas"]["PetitionPass"];
+        };
+        /** @description The owners in a browser's cookie, at most four, the newest first. */
+        RememberedOwners: {
+            ended: components["schemas"]["EndedSignIn"][];
+            owners: components["schemas"]["OwnerPass"][];
+        };
         /** @description A summary of a poll's reminders. */
         ReminderSummary: {
             /**
@@ -14176,6 +14866,17 @@ export interface components {
         /** @description Delivery reports. */
         Reports: {
             reports: components["schemas"]["OneReport"][];
+        };
+        /** @description A number to call back. Anybody can leave one, so check who answers. */
+        RequestCallback: {
+            phone: string;
+            /** @enum {string} */
+            way: "slip" | "paper" | "sms" | "post" | "proxy";
+        };
+        /** @description The phone numbers that were left with a request. */
+        RequestCallbacks: {
+            /** @description Oldest first. */
+            callbacks: components["schemas"]["RequestCallback"][];
         };
         /** @description A new password for the link's account. */
         Reset: {
@@ -14481,6 +15182,16 @@ export interface components {
             kind: "opinion" | "comments" | "petition" | "signed_vote";
             /** @description How many answers have come and when it ends, in a line. */
             note: components["schemas"]["Words"];
+            title: string;
+        };
+        /** @description A meeting of the committee that is still to be held. */
+        RunningMeeting: {
+            id: string;
+            /** @description Its hour and place. */
+            note: string;
+            /** @description Whether its agenda is posted. */
+            tag: components["schemas"]["Words"];
+            /** @description The title, with its day. */
             title: string;
         };
         /** @description A poll that is under way. */
@@ -14832,6 +15543,12 @@ export interface components {
             /** @description Where the code goes if the account has no phone. Otherwise it is ignored. */
             phone?: string;
         };
+        /**
+         * @description Why an owner is no longer remembered: the staff changed their number, the newest roll no longer has them for the flat, or
+         *     they signed out everywhere.
+         * @enum {string}
+         */
+        SignInEnd: "number_changed" | "roll_changed" | "signed_out";
         /** @description A trustee's signature. */
         SignatureGiven: {
             /** @description The part of the link after `#`. */
@@ -14967,6 +15684,10 @@ export interface components {
             signature: string;
             /** @description Whether the message with a slip's serial number includes a link to the page for entering it. */
             slip_has_link: boolean;
+            /** @description Whether owners are told of the decision on a claim, a nomination or an objection to a poll. */
+            tells_decisions: boolean;
+            /** @description Whether owners are told of a reply to an issue or a request. */
+            tells_replies: boolean;
         };
         /** @description Which one-time codes may not arrive now. They can still be asked for, and are sent if the fault ends within their ten minutes. */
         SmsState: {
@@ -15157,6 +15878,8 @@ export interface components {
         };
         /** @description A street office 街道 or a district 区. */
         SupervisingOffice: {
+            /** @description Where it receives owners. */
+            address?: string;
             /** @description The id of a street office's district. */
             district?: string;
             id: string;
@@ -15835,6 +16558,8 @@ export interface components {
             come_back_at?: string;
             /** @description Whether this visit contradicts the recorded delivery, because it reports a second handover or a later refusal. */
             conflicts: boolean;
+            /** @description Present and true if it asks for a paper ballot, and one was handed to the voter since. */
+            got_paper?: boolean;
             has_photo: boolean;
             id: string;
             outcome: components["schemas"]["VisitOutcome"];
@@ -16860,7 +17585,14 @@ export interface operations {
                             created_at: string;
                             /** Format: date-time */
                             decided_at?: string;
+                            /**
+                             * Format: date
+                             * @description The day by which the claimant was promised an answer. Only a waiting change of number has one.
+                             */
+                            due_on?: string;
                             id: string;
+                            /** @description Whether it asks for nothing but another phone number. */
+                            is_phone_change: boolean;
                             /** @description The reference number that was given to the claimant. */
                             number: string;
                             /**
@@ -19294,7 +20026,7 @@ export interface operations {
                              * @description The message's template, which shows what the message is about.
                              * @enum {string}
                              */
-                            template: "code" | "trial" | "slip_sent" | "slip_voided" | "ballot_received" | "ballot_voided" | "paper_received" | "vote_reminder" | "claim_confirmed" | "claim_rejected" | "nomination_accepted" | "nomination_rejected" | "objection_answered" | "line_entered" | "phone_changed";
+                            template: "code" | "trial" | "slip_sent" | "slip_voided" | "ballot_received" | "ballot_voided" | "paper_received" | "vote_reminder" | "claim_confirmed" | "claim_rejected" | "nomination_accepted" | "nomination_rejected" | "objection_answered" | "line_entered" | "issue_answered" | "request_answered" | "phone_changed";
                         }[];
                         /** @description The `cursor` for the next page; use it with the same filter and order. Missing on the last page. */
                         next?: string;
@@ -22082,7 +22814,7 @@ export interface operations {
     objections_list: {
         parameters: {
             query?: {
-                /** @description `true` lists only answered objections, `false` only unanswered ones. */
+                /** @description `true` lists only answered and withdrawn objections, `false` only those that wait for an answer. */
                 answered?: boolean;
                 /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
@@ -22119,6 +22851,8 @@ export interface operations {
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: (components["schemas"]["ObjectionShown"] & {
+                            /** @description Whether it waits for its answer and the objector has added to the text. */
+                            added_to: boolean;
                             /** @description Whether the objection came after the announcement. If so, the answer must state the people and area it could affect. */
                             late: boolean;
                             /**
@@ -24985,6 +25719,11 @@ export interface operations {
                         /** @description The items, in the requested order. */
                         items: {
                             building: string;
+                            /**
+                             * Format: date-time
+                             * @description By when the owner was told that somebody would come or call.
+                             */
+                            due: string;
                             id: string;
                             /** @description Masked name. */
                             name: string;
@@ -24998,6 +25737,8 @@ export interface operations {
                             since: string;
                             stair: string;
                             wants: components["schemas"]["VoterWants"];
+                            /** @description How the home wants to be helped. With `sms`, `post` and `proxy`, a phone number was left. */
+                            ways: ("slip" | "paper" | "sms" | "post" | "proxy")[];
                             /**
                              * @description Whether the request was made with the voter's slip. If not, anybody could have typed the address, so ask the owner before
                              *     replacing the slip.
@@ -25048,6 +25789,47 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    voting_show_callbacks: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The request's id. */
+                request: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The numbers */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RequestCallbacks"];
+                };
             };
             /** @description A problem: 401 without a session, 403 or 404 if the account has no access */
             default: {
@@ -29234,6 +30016,8 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
+                            /** @description Where it receives owners. */
+                            address?: string;
                             /** @description The id of a street office's district. */
                             district?: string;
                             id: string;
@@ -29816,7 +30600,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The claim's secret */
+                /** @description The claim's secret, a pass for its phone, or its owner's pass */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -29853,7 +30637,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The claim's secret */
+                /** @description The claim's secret, a pass for its phone, or its owner's pass */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -29888,7 +30672,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The claim's secret */
+                /** @description The claim's secret, a pass for its phone, or its owner's pass */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -29930,7 +30714,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The claim's secret */
+                /** @description The claim's secret, a pass for its phone, or its owner's pass */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -30480,6 +31264,125 @@ export interface operations {
             };
         };
     };
+    claims_request_claimant_code: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ClaimantPhone"];
+            };
+        };
+        responses: {
+            /** @description The code's challenge */
+            202: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClaimantChallenge"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    claims_create_claimant_pass: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ClaimantProof"];
+            };
+        };
+        responses: {
+            /** @description The pass */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ClaimantPass"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_list_flats: {
+        parameters: {
+            query?: {
+                /** @description One of `buildings`, spelled as there. It is empty where the roll names no building. */
+                building?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The addresses */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EstateFlats"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     petitions_request_initiator_code: {
         parameters: {
             query?: never;
@@ -30874,6 +31777,72 @@ export interface operations {
             };
         };
     };
+    petitions_resume_initiator: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The pass, if there is one */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RememberedInitiator"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    petitions_forget_initiator: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The cookies are removed */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     issues_list_public_issues: {
         parameters: {
             query?: {
@@ -30919,6 +31888,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description An owner's pass, to raise it as that owner */
+                "Yepiao-Secret"?: string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
             };
@@ -30978,6 +31949,49 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["PublicIssue"];
                 };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    issues_add_to_issue: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The owner's pass */
+                "Yepiao-Secret": string;
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The issue's number. */
+                issue: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewAddition"];
+            };
+        };
+        responses: {
+            /** @description Stored */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A problem */
             default: {
@@ -31432,6 +32446,158 @@ export interface operations {
             };
         };
     };
+    public_show_owner_home: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The owner's pass */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The owner's page */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnerHome"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    issues_list_own_issues: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The owner's pass */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The issues, with your own words */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnIssues"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_sign_owner_out: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description The owner's pass, for `everywhere` */
+                "Yepiao-Secret"?: string;
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OwnerSignOut"];
+            };
+        };
+        responses: {
+            /** @description Signed out */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_list_own_objections: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The owner's pass */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The objections, with your own words */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnObjections"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     public_create_owner_pass: {
         parameters: {
             query?: never;
@@ -31458,6 +32624,75 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OwnerPass"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_remove_owner_phone: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The owner's pass */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The roll has no mobile number of this owner */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_resume_owners: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The passes */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RememberedOwners"];
                 };
             };
             /** @description A problem */
@@ -31994,7 +33229,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The nomination's secret */
+                /** @description The nomination's secret, or its nominee's pass */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -32032,7 +33267,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The nomination's secret */
+                /** @description The nomination's secret, or its nominee's pass */
                 "Yepiao-Secret": string;
                 /** @description The version read last, in quotation marks */
                 "If-Match": string;
@@ -32156,7 +33391,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The nomination's secret */
+                /** @description The nomination's secret, or its nominee's pass */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -32199,7 +33434,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The nomination's secret */
+                /** @description The nomination's secret, or its nominee's pass */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -33434,6 +34669,88 @@ export interface operations {
             };
         };
     };
+    nominations_show_own_nomination: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The owner's pass; a remembered one will do */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The nomination */
+            200: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnNomination"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    nominations_submit_own_nomination: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The owner's pass */
+                "Yepiao-Secret": string;
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NominationForm"];
+            };
+        };
+        responses: {
+            /** @description The nomination */
+            201: {
+                headers: {
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnNomination"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     public_notices: {
         parameters: {
             query?: {
@@ -33531,6 +34848,11 @@ export interface operations {
                              * @enum {string}
                              */
                             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+                            /**
+                             * Format: date-time
+                             * @description When the objector withdrew it. It then needs no answer. Missing again if it gets one all the same.
+                             */
+                            withdrawn_at?: string;
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
                         next?: string;
@@ -33554,6 +34876,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description An owner's pass, to raise it as that owner */
+                "Yepiao-Secret"?: string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
             };
@@ -33577,6 +34901,49 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["ObjectionTaken"];
                 };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    public_add_to_objection: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The owner's pass */
+                "Yepiao-Secret": string;
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The objection's number. */
+                objection: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewAddition"];
+            };
+        };
+        responses: {
+            /** @description Stored */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A problem */
             default: {
@@ -34454,6 +35821,81 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    voting_show_own_request: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description The request's ticket */
+                "Yepiao-Secret": string;
+            };
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The request */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnRequest"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    /** @description The request's id, as in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    voting_create_own_request: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewOwnRequest"];
+            };
+        };
+        responses: {
+            /** @description Recorded */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CreatedOwnRequest"];
+                };
             };
             /** @description A problem */
             default: {

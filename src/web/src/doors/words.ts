@@ -56,9 +56,15 @@ export const T = {
   slipLost: said('通知单丢了', 'Slip is lost'),
   slipLostNeedsSignal: said('这一条要有信号才能报。没有信号，请先点“要人帮忙”。', 'This needs signal. Without, tap “Wants help” for now.'),
   askedSlip: said('业主要补通知单。请找组长补发、打印，再送上门。', 'The owner asks for a new slip. Have the chair replace and print it, then bring it.'),
-  awaitsSlip: said('业主在等通知单。补发过的，请找组长领新的，旧的不能用。', 'The owner waits for the slip. If it was replaced, get the new one from the chair.'),
+  awaitsSlip: said(
+    '业主在等通知单。补发过的，请找组长领新的，旧的不能用。',
+    'The owner waits for the slip. If it was replaced, get the new one from the chair.',
+  ),
   askedPaper: said('业主要纸质选票。请找计票人领，送到以后点“要求已办好”。', 'The owner asks for paper. Get it from a teller, bring it, and tap “Wish met”.'),
-  askedFromAfar: said('有人说业主在外地，留了电话，由组长回电话。通知单照常送。', 'The owner is said to be away; the chair calls back. Deliver the slip as usual.'),
+  askedFromAfar: said(
+    '有人说业主在外地，留了电话，由组长回电话。通知单照常送。',
+    'The owner is said to be away; the chair calls back. Deliver the slip as usual.',
+  ),
   conflict: said('两条记录对不上。请问清楚，由记错的人或组长撤销一条。', 'Two notes disagree. Find out which is wrong; its author or the chair undoes it.'),
   history: said('上门记录', 'Visits'),
   deliverer: said('送达人', 'Delivered by'),

@@ -295,7 +295,7 @@ it('a teller confirms an owner who shows a document', async () => {
   const owner = await phone.newPage();
   await owner.goto(voting.slip(OWNERS.length));
   await main(owner).click();
-  await owner.getByRole('button', { name: /收不到/ }).click();
+  await owner.getByRole('button', { name: '请工作人员看证件' }).click();
   const numbers = owner.locator('dd.keep');
   await numbers.nth(1).waitFor();
   const [serial = '', pairing = ''] = await numbers.allInnerTexts();

@@ -23,7 +23,12 @@ export async function askForCode(page: Page, { unit, name }: Claimed, { remember
 }
 
 /** Goes through both screens. `button` is the one below the code. */
-export async function proveOwner(page: Page, program: Program, owner: Claimed & Pick<Owner, 'phone'>, { button = '下一步', remember = false } = {}): Promise<void> {
+export async function proveOwner(
+  page: Page,
+  program: Program,
+  owner: Claimed & Pick<Owner, 'phone'>,
+  { button = '下一步', remember = false } = {},
+): Promise<void> {
   const before = await program.codes(owner.phone);
   await askForCode(page, owner, { remember });
   await findCodeField(page).fill(await program.code(owner.phone, before));

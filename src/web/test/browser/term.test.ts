@@ -104,7 +104,10 @@ itOnBothEngines('a member sells the flat', async (program) => {
   await page.getByRole('heading', { name: '5 个席位，5 人在任' }).waitFor();
 
   const owner = await open(browser, program, estate.page, await browser.newContext({ viewport: { width: 390, height: 800 }, locale: 'zh-CN' }));
-  await owner.page.getByRole('link', { name: /^业委会/ }).first().click();
+  await owner.page
+    .getByRole('link', { name: /^业委会/ })
+    .first()
+    .click();
   await owner.page.getByText('本届的变动').waitFor();
   await owner.page.locator('.faces').getByText(ALTERNATE).waitFor();
   expect(await owner.page.locator('.faces').innerText()).not.toContain(SELLER);

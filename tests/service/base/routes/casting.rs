@@ -132,6 +132,21 @@ pub(super) const TABLE: &[Known] = &[
         done: 409,
     },
     Known {
+        method: "POST",
+        path: "/api/v1/public/polls/{poll}/voter-requests/own",
+        who: Anybody,
+        body: |_| json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "way": "slip" }),
+        done: 409,
+    },
+    Known { method: "GET", path: "/api/v1/public/polls/{poll}/voter-requests/own", who: Anybody, body: none, done: 404 },
+    Known {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look",
+        who: Roles(&["chair", "member", "teller", "canvasser"]),
+        body: none,
+        done: 404,
+    },
+    Known {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/voter-requests",
         who: Roles(&["chair", "member", "teller", "canvasser"]),

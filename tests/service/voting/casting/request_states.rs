@@ -39,7 +39,8 @@ fn find_door(open: &Open<'_>, staff: &Person<'_>) -> Value {
 
 fn visit(open: &Open<'_>, staff: &Person<'_>, id: u8, outcome: &str) {
     let door = find_door(open, staff);
-    let mut body = json!({ "id": format!("{id:032x}"), "number": door["number"], "outcome": outcome, "at": "2099-01-01T00:00:00Z" });
+    let mut body =
+        json!({ "id": format!("{id:032x}"), "number": door["number"], "outcome": outcome, "at": "2099-01-01T00:00:00Z" });
     if outcome == "in_person" {
         body["slip"] = door["slip"].clone();
     }
@@ -56,7 +57,10 @@ fn list_pending(open: &Open<'_>) -> Value {
 }
 
 fn act_on(open: &Open<'_>, request: &Value, act: &str) -> Answer {
-    open.poll.chair.request("POST", &format!("{}/voter-requests/{}/{act}", open.poll.path, request["id"].as_str().unwrap())).send()
+    open.poll
+        .chair
+        .request("POST", &format!("{}/voter-requests/{}/{act}", open.poll.path, request["id"].as_str().unwrap()))
+        .send()
 }
 
 fn replace_slip(open: &Open<'_>) {

@@ -76,5 +76,7 @@ async fn create_own_request(call: Call, path: PathParams<PublicPollPath>, body: 
     responses((status = 200, description = "The request", body = OwnRequest)))]
 fn show_own_request(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     let ticket = call.secret();
-    call.query_anonymous(move |ctx| reply::json(200, &OwnRequest::from(request_states::find_by_ticket(ctx, &path.poll, &ticket)?)))
+    call.query_anonymous(move |ctx| {
+        reply::json(200, &OwnRequest::from(request_states::find_by_ticket(ctx, &path.poll, &ticket)?))
+    })
 }

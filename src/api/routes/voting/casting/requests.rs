@@ -104,7 +104,19 @@ impl From<PendingRequest> for VoterRequest {
             due_at,
             ways,
         } = request;
-        Self { id, number, building, stair, room, name, wants, with_slip, since: to_rfc3339(since), due: to_rfc3339(due_at), ways }
+        Self {
+            id,
+            number,
+            building,
+            stair,
+            room,
+            name,
+            wants,
+            with_slip,
+            since: to_rfc3339(since),
+            due: to_rfc3339(due_at),
+            ways,
+        }
     }
 }
 

@@ -84,7 +84,17 @@ struct Visit {
 impl From<doors::Visit> for Visit {
     fn from(doors::Visit { row, outcome, visitor, has_conflict: conflicts, got_paper }: doors::Visit) -> Self {
         let (at, come_back_at) = (to_rfc3339(row.visited_at), row.come_back_at.map(to_rfc3339));
-        Self { id: row.id, outcome, at, by: row.visited_by, visitor, come_back_at, has_photo: row.has_photo, conflicts, got_paper }
+        Self {
+            id: row.id,
+            outcome,
+            at,
+            by: row.visited_by,
+            visitor,
+            come_back_at,
+            has_photo: row.has_photo,
+            conflicts,
+            got_paper,
+        }
     }
 }
 

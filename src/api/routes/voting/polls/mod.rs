@@ -3,6 +3,7 @@
 mod contact;
 mod next_vote;
 mod objections;
+mod own_objections;
 mod preview;
 mod public;
 mod reasons;
@@ -183,6 +184,7 @@ pub(in crate::api::routes) fn routes(router: &mut Router) {
     contact::routes(router);
     staff::routes(router);
     objections::routes(router);
+    own_objections::routes(router);
     public::routes(router);
 }
 

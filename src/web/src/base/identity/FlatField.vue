@@ -76,7 +76,9 @@ const suggestions = computed(() => {
   const isComplete = flats.some((flat) => toLabel(flat) === toLabel(address.value));
   return isComplete ? [] : matchFlats(text.value, flats).slice(0, MAX_SUGGESTIONS);
 });
-const lacksBuilding = computed(() => /^\d{3,4}$/.test(text.value.trim()) && matchBuildings(text.value, buildings.value).length === 0 && buildings.value.length > 0);
+const lacksBuilding = computed(
+  () => /^\d{3,4}$/.test(text.value.trim()) && matchBuildings(text.value, buildings.value).length === 0 && buildings.value.length > 0,
+);
 const flatsToChoose = computed(() => (chosenBuilding.value === undefined ? [] : (flatsByBuilding.get(chosenBuilding.value) ?? [])));
 
 function type(event: Event): void {
@@ -150,7 +152,11 @@ async function toggleChoice(): Promise<void> {
       </label>
       <label
         >{{ say(T.whichFlat) }}
-        <select :key="chosenBuilding ?? ''" :disabled="flatsToChoose.length === 0" @change="pick(flatsToChoose[($event.target as HTMLSelectElement).selectedIndex - 1])">
+        <select
+          :key="chosenBuilding ?? ''"
+          :disabled="flatsToChoose.length === 0"
+          @change="pick(flatsToChoose[($event.target as HTMLSelectElement).selectedIndex - 1])"
+        >
           <option value="" />
           <option v-for="(flat, index) in flatsToChoose" :key="index">{{ say(room({ ...flat, building: '' })) }}</option>
         </select>

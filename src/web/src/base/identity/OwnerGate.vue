@@ -25,7 +25,7 @@ const { community, needs, label, poll } = defineProps<{
   /** The poll that the other ways are about. */
   poll?: string | undefined;
 }>();
-const emit = defineEmits<{ otherOwner: []; /** A code was entered just now. */ signedIn: [] }>();
+const emit = defineEmits<{ otherOwner: [] /** A code was entered just now. */; signedIn: [] }>();
 defineSlots<{
   default(props: { pass: string; name: string; flat: Address; hasCode: boolean; leave: (reason: Reason) => void }): unknown;
 }>();
@@ -58,7 +58,8 @@ function describeEnd({ name, unit, reason, changed_at }: Session['ended'][number
   return said(`名册上${flat.zh}的业主有变动，${name}要重新验证。`, `The owners of ${flat.en} on the roll have changed, so ${name} has to confirm again.`);
 }
 
-const isRemembered = ({ unit, name }: ClaimedIdentity): boolean => session.remembered.some((known) => known.name === name && room(known.unit).zh === room(unit).zh);
+const isRemembered = ({ unit, name }: ClaimedIdentity): boolean =>
+  session.remembered.some((known) => known.name === name && room(known.unit).zh === room(unit).zh);
 
 const route = `communities/${encodeURIComponent(community)}/owner/code` as const;
 const sendCode = (body: ClaimedIdentity, key: Form['key']) => fetchJson(route, { body, headers: key(body) });
@@ -103,7 +104,12 @@ watch(
     <!-- An attribute `name` would choose the slot. -->
     <slot v-bind="{ pass: owner.pass, name: owner.name, flat: owner.unit, hasCode: owner.hasCode, leave }" />
   </template>
-  <OwnerChoice v-else-if="!session.owner && session.remembered.length > 0 && !options.isAdding" :owners="session.remembered" @choose="session.choose" @add="options.isAdding = true">
+  <OwnerChoice
+    v-else-if="!session.owner && session.remembered.length > 0 && !options.isAdding"
+    :owners="session.remembered"
+    @choose="session.choose"
+    @add="options.isAdding = true"
+  >
     <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{ say(describeEnd(ended)) }}</p>
   </OwnerChoice>
   <IdentityForm

@@ -2,7 +2,13 @@
 import { toBuildingKey } from '../spelling.ts';
 import { toAddress, type Address } from './identity.ts';
 
-const listNumbers = (text: string): string[] => (text.normalize('NFKC').toLowerCase().match(/[a-z]+|\d+/g) ?? []).map((part) => part.replace(/^0+(?=\d)/, ''));
+const listNumbers = (text: string): string[] =>
+  (
+    text
+      .normalize('NFKC')
+      .toLowerCase()
+      .match(/[a-z]+|\d+/g) ?? []
+  ).map((part) => part.replace(/^0+(?=\d)/, ''));
 const toNumberKey = (...texts: string[]): string => texts.flatMap(listNumbers).join('-');
 /** A Chinese number of a building becomes digits, and stays apart from what follows. */
 const toTypedKey = (text: string): string => toNumberKey(toBuildingKey(text.replace(/[栋幢座楼#]/, '$& ')));

@@ -10,10 +10,14 @@ import './requests.css';
 const { request, flat } = defineProps<{ request: OwnRequest; flat: string }>();
 
 const T = {
-  due: ({ zh, en }: Said): Said => said(`也就是 ${zh} 以前。过后还没有消息，请在工作时间打电话。`, `That is by ${en}. If you have heard nothing then, call in office hours.`),
+  due: ({ zh, en }: Said): Said =>
+    said(`也就是 ${zh} 以前。过后还没有消息，请在工作时间打电话。`, `That is by ${en}. If you have heard nothing then, call in office hours.`),
   slipStays: said('换发新的以前，原来的通知单仍然能用。', 'Your old slip works until it is replaced.'),
   slipReplaced: said('新的通知单已经做好，旧的不能用了。', 'The new slip is made, and the old one no longer works.'),
-  paperIsNoVote: said('这还不是投票：请填好选票，在截止前交回。用手机投了票，就不用再填。', 'This is no vote yet: hand the paper back before the end. If you vote by phone, you need not.'),
+  paperIsNoVote: said(
+    '这还不是投票：请填好选票，在截止前交回。用手机投了票，就不用再填。',
+    'This is no vote yet: hand the paper back before the end. If you vote by phone, you need not.',
+  ),
 };
 
 const words = computed(() => describeRequest(request));

@@ -21,7 +21,11 @@ import RequestCard from './RequestCard.vue';
 import { keepTicket, loadKeptRequests, type KeptRequest } from './tickets.ts';
 import { CHOICES, listSteps, OFFICE, W } from './words.ts';
 
-const { poll, ways, ownRequests = [] } = defineProps<{
+const {
+  poll,
+  ways,
+  ownRequests = [],
+} = defineProps<{
   poll: Schema<'PublicPoll'>;
   ways: readonly Way[];
   /** Those of the owner who is signed in, which another phone may have made. */
@@ -115,7 +119,16 @@ async function askAgain(): Promise<void> {
     </div>
     <FlatField v-model="unit" :community="poll.community" :wrong="lacksBuilding ? say(W.wholeFlat) : findFlatComplaint(wrong)" />
     <template v-if="isAway">
-      <TextField v-model="phone" :label="say(W.phone)" :hint="say(W.phoneHint)" type="tel" inputmode="tel" autocomplete="tel" :most="24" :wrong="wrong['phone']" />
+      <TextField
+        v-model="phone"
+        :label="say(W.phone)"
+        :hint="say(W.phoneHint)"
+        type="tel"
+        inputmode="tel"
+        autocomplete="tel"
+        :most="24"
+        :wrong="wrong['phone']"
+      />
       <p v-if="isToldBySms('request') && !phone.trim().startsWith('+')" class="small">{{ say(W.toldBySms) }}</p>
     </template>
     <FormProblem :problem="problem" />

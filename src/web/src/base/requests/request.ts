@@ -25,13 +25,27 @@ const TITLES: Readonly<Record<Way, Said>> = {
 };
 
 const ENDS: Readonly<Record<Exclude<OwnRequest['state'], 'waiting' | 'ready'>, Omit<RequestWords, 'title'>>> = {
-  delivered: { tag: said('已送到', 'Delivered'), tone: 'good', line: said('投票时扫这张通知单。投没投过，这里不显示。', 'Scan that slip to vote. Whether you have voted is not shown here.') },
-  sent: { tag: said('已发短信', 'Sent'), tone: 'good', line: said('通知单发到了名册上原来的手机号，请照短信投票。换了号码收不到的，请再申请邮寄或委托。', 'It went to the number that was on the roll. Follow the message. If that number is gone, ask again for post or a proxy.') },
+  delivered: {
+    tag: said('已送到', 'Delivered'),
+    tone: 'good',
+    line: said('投票时扫这张通知单。投没投过，这里不显示。', 'Scan that slip to vote. Whether you have voted is not shown here.'),
+  },
+  sent: {
+    tag: said('已发短信', 'Sent'),
+    tone: 'good',
+    line: said(
+      '通知单发到了名册上原来的手机号，请照短信投票。换了号码收不到的，请再申请邮寄或委托。',
+      'It went to the number that was on the roll. Follow the message. If that number is gone, ask again for post or a proxy.',
+    ),
+  },
   // It looks the same whether paper was handed over or not, so it must not look like a success.
   closed: {
     tag: said('申请已结束', 'Closed'),
     tone: '',
-    line: said('可能已经发出，也可能没有办。没有收到的话，请打电话问，或再申请一次。', 'It may have been sent, or not. If you have received nothing, call or ask again.'),
+    line: said(
+      '可能已经发出，也可能没有办。没有收到的话，请打电话问，或再申请一次。',
+      'It may have been sent, or not. If you have received nothing, call or ask again.',
+    ),
   },
   expired: { tag: said('已结束', 'Over'), tone: '', line: said('这次投票已经结束。', 'The voting is over.') },
 };
@@ -63,14 +77,25 @@ function nameCourier({ canvasser }: OwnRequest): Said {
 function describePending(request: OwnRequest, due: string): Omit<RequestWords, 'title'> {
   if (Date.parse(due) <= serviceNow()) {
     const contact = [request.contact_name, request.contact_phone].filter(Boolean).join(' ');
-    const line = said(`过了约好的时间。还没办好的话，请打电话问${contact || '工作人员'}。`, `The time has passed. If you still wait, call ${contact || 'the staff'}.`);
+    const line = said(
+      `过了约好的时间。还没办好的话，请打电话问${contact || '工作人员'}。`,
+      `The time has passed. If you still wait, call ${contact || 'the staff'}.`,
+    );
     return { tag: said('已过时间', 'Overdue'), tone: 'warn', line };
   }
   const [when, clock, courier] = [nameDay(due), nameClock(due), nameCourier(request)];
   if (isRemote(request.way) && request.state === 'waiting') {
-    return { tag: said(`${when.zh}回电话`, `Call ${when.en}`), tone: 'warn', line: said(`工作人员给您打电话，${clock.zh}前`, `The staff will call you by ${clock.en}`) };
+    return {
+      tag: said(`${when.zh}回电话`, `Call ${when.en}`),
+      tone: 'warn',
+      line: said(`工作人员给您打电话，${clock.zh}前`, `The staff will call you by ${clock.en}`),
+    };
   }
-  return { tag: said(`${when.zh}送到`, `Comes ${when.en}`), tone: 'warn', line: said(`${courier.zh}上门，${clock.zh}前`, `${courier.en} will come by ${clock.en}`) };
+  return {
+    tag: said(`${when.zh}送到`, `Comes ${when.en}`),
+    tone: 'warn',
+    line: said(`${courier.zh}上门，${clock.zh}前`, `${courier.en} will come by ${clock.en}`),
+  };
 }
 
 export function describeRequest(request: OwnRequest): RequestWords {

@@ -15,7 +15,10 @@ export const W = {
   toldBySms: said('办好以后，会发短信告诉您。', 'An SMS will tell you when it is done.'),
   askAgain: said('再申请一次', 'Ask again'),
   toEstate: said('回小区首页', 'To the estate’s page'),
-  tooEarly: said('投票通知单还没有做好，做好以后才能在这里申请。等不及，请打电话。', 'The slips are not made yet; you can ask here once they are. If you cannot wait, call.'),
+  tooEarly: said(
+    '投票通知单还没有做好，做好以后才能在这里申请。等不及，请打电话。',
+    'The slips are not made yet; you can ask here once they are. If you cannot wait, call.',
+  ),
   tooLate: said('这次表决现在不在投票，不能申请。', 'This vote takes no ballots now, so nothing can be asked for.'),
 } satisfies Record<string, Said>;
 
@@ -35,19 +38,31 @@ export function listSteps(way: Way, place: Said, end: Said): Said[] {
       return [];
     case 'sms':
       return [
-        said('工作人员打电话核对，再把通知单发到名册上的手机。纸质通知单同时作废。', 'The staff call to check, and send the slip to the phone on the roll. The printed slip becomes void.'),
-        said(`您照着短信，在 ${end.zh} 前用手机投票。要填证件号码的最后四位。`, `You follow the message and vote by ${end.en}. It asks for the last four characters of your ID number.`),
+        said(
+          '工作人员打电话核对，再把通知单发到名册上的手机。纸质通知单同时作废。',
+          'The staff call to check, and send the slip to the phone on the roll. The printed slip becomes void.',
+        ),
+        said(
+          `您照着短信，在 ${end.zh} 前用手机投票。要填证件号码的最后四位。`,
+          `You follow the message and vote by ${end.en}. It asks for the last four characters of your ID number.`,
+        ),
       ];
     case 'post':
       return [
         said('工作人员打电话，核对身份证和房产证，再把选票寄给您。', 'The staff call, check your ID card and title deed, and post you a ballot.'),
-        said(`您填好，在信封上签名，寄回${place.zh}。${end.zh} 前寄到才算。`, `You fill it in, sign the envelope and post it to ${place.en}. It must arrive by ${end.en}.`),
+        said(
+          `您填好，在信封上签名，寄回${place.zh}。${end.zh} 前寄到才算。`,
+          `You fill it in, sign the envelope and post it to ${place.en}. It must arrive by ${end.en}.`,
+        ),
       ];
     case 'proxy':
       return [
         said('工作人员打电话核对，把空白委托书发给您。', 'The staff call to check, and send you the blank authority.'),
         said('您填好、签名，交给或寄给一位满 18 周岁的亲友。', 'You fill it in, sign it, and give or post it to an adult whom you trust.'),
-        said(`亲友带着委托书和自己的身份证，${end.zh} 前到${place.zh}，替您投纸质选票。`, `With it and their own ID card, they vote for you on paper at ${place.en} by ${end.en}.`),
+        said(
+          `亲友带着委托书和自己的身份证，${end.zh} 前到${place.zh}，替您投纸质选票。`,
+          `With it and their own ID card, they vote for you on paper at ${place.en} by ${end.en}.`,
+        ),
       ];
   }
 }

@@ -37,7 +37,8 @@ onMounted(() => heading.value?.focus());
 <template>
   <h1 ref="heading" tabindex="-1">{{ say(room(flatOf(claim))) }} <small>{{ groupedSerial(claim.number) }} · {{ say(moment(claim.created_at)) }}</small></h1>
   <p v-if="claim.is_phone_change">
-    <span class="tag warn">{{ say(T.phoneChange) }}</span>{{ ' ' }}<template v-if="claim.due_on">{{ say(T.promised) }}{{ say(dayNamed(claim.due_on)) }} · <strong>{{ say(T.checkPapers) }}</strong></template>
+    <span class="tag warn">{{ say(T.phoneChange) }}</span>{{ ' '
+    }}<template v-if="claim.due_on">{{ say(T.promised) }}{{ say(dayNamed(claim.due_on)) }} · <strong>{{ say(T.checkPapers) }}</strong></template>
   </p>
   <AskedPart v-slot="{ value: { value: looked, version } }" :asked="asked">
     <div class="review">

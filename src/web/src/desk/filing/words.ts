@@ -18,7 +18,10 @@ export const EVENTS = {
 export type OfficeEvent = keyof typeof EVENTS;
 
 export const T = {
-  beforeCount: said('这个日期在计票以前，不算数。请删去这一条，按实际的日期重记。', 'This day is before the count, so it does not count. Remove the record and enter the real day.'),
+  beforeCount: said(
+    '这个日期在计票以前，不算数。请删去这一条，按实际的日期重记。',
+    'This day is before the count, so it does not count. Remove the record and enter the real day.',
+  ),
   heading: said('备案', 'Filing'),
   download: said('下载备案包', 'Download the bundle'),
   fileName: said('备案包.zip', 'filing.zip'),

@@ -211,7 +211,9 @@ function quoteResolution(resolution: string): void {
         :hint="say(T.relayHint)"
         :choices="parties"
       />
-      <label v-if="!issue.withdrawn_at" class="tick"><input v-model="fields.closes" type="checkbox" />{{ say(issue.list ? T.markResolved : T.closeIssue) }}</label>
+      <label v-if="!issue.withdrawn_at" class="tick"
+        ><input v-model="fields.closes" type="checkbox" />{{ say(issue.list ? T.markResolved : T.closeIssue) }}</label
+      >
       <FormProblem :problem="problem" />
       <p class="hint">{{ say(T.publishedAtOnce) }} {{ say(isToldBySms('issue') ? T.raiserIsTold : T.raiserIsNotTold) }}</p>
       <div class="actions">

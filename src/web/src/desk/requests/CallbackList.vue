@@ -20,7 +20,10 @@ const T = {
   ),
 };
 const STEPS: Readonly<Partial<Record<Callback['way'], Said>>> = {
-  sms: said('问清名册上原来的号码还在用，再由组长用短信发通知单；新换的号码收不到。', 'If the number that was on the roll still works, the chair sends the slip by SMS. A new number does not get it.'),
+  sms: said(
+    '问清名册上原来的号码还在用，再由组长用短信发通知单；新换的号码收不到。',
+    'If the number that was on the roll still works, the chair sends the slip by SMS. A new number does not get it.',
+  ),
   post: said(
     '问清地址。计票人发一张纸质选票，连信封寄出；寄回来照常收票。',
     'Ask for the address. A teller issues a paper ballot and posts it with its envelope; it is received like any other.',

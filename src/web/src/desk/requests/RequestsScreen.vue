@@ -56,7 +56,10 @@ const T = {
   find: said('房号', 'Flat'),
   open: said('去办理', 'Open the flat'),
   finish: said('不用再办', 'Nothing more to do'),
-  finishWarning: said('结束以后不能恢复，也不会发出通知单或选票。请先和业主说好。', 'This cannot be undone, and gives out no slip or ballot. Agree it with the owner first.'),
+  finishWarning: said(
+    '结束以后不能恢复，也不会发出通知单或选票。请先和业主说好。',
+    'This cannot be undone, and gives out no slip or ballot. Agree it with the owner first.',
+  ),
   finishSure: said('确定结束', 'Close the request'),
   keep: said('不结束', 'Keep it'),
   finished: said('申请已结束', 'The request is closed'),

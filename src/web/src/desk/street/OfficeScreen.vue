@@ -50,7 +50,14 @@ const save = (version: string): Promise<void> =>
       <form class="card" novalidate @submit.prevent="save(version)">
         <FormProblem :problem="problem" />
         <TextField v-model="fields.name" :label="say(T.name)" :most="60" :wrong="wrong['name']" />
-        <TextField v-if="currentOffice.kind === 'street'" v-model="fields.address" :label="say(ADDRESS)" :hint="say(ADDRESS_HINT)" optional :wrong="wrong['address']" />
+        <TextField
+          v-if="currentOffice.kind === 'street'"
+          v-model="fields.address"
+          :label="say(ADDRESS)"
+          :hint="say(ADDRESS_HINT)"
+          optional
+          :wrong="wrong['address']"
+        />
         <OfficeSelect
           v-if="currentOffice.kind === 'street'"
           v-model="fields.district"

@@ -8,7 +8,7 @@ import { KINDS, type BoardItem } from '../../base/board.ts';
 import { say } from '../../base/lang.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { path, type Estate } from '../estate.ts';
-import { TAB_NAMES } from '../words.ts';
+import { TAB_NAMES } from '../../base/tabs.ts';
 import BoardLines from './BoardLines.vue';
 import BoardWatch from './BoardWatch.vue';
 import EntryView from './EntryView.vue';

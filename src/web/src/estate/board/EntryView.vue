@@ -76,7 +76,7 @@ const T = {
       </article>
       <AnnexList v-if="entry.content" :base="apiUrl(`${entryRoute}/annexes`)" :annexes="entry.content.annexes" />
       <template v-if="shown.settlement">
-        <SharesPart :source="path(`${entryRoute}/shares`)" final />
+        <SharesPart :community="estateId" :source="path(`${entryRoute}/shares`)" final />
         <a class="button" :href="`/p/${shown.settlement.poll}#/result`">{{ say(T.toPoll) }}</a>
       </template>
       <a v-if="shown.link" class="button" :href="`#/${shown.link}`">{{ say(T.seeMore) }}</a>

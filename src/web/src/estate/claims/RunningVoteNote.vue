@@ -15,7 +15,9 @@ const T = {
   paper: said('这次改用纸质选票', 'Vote on paper this time'),
   away: said('人在外地，这次怎么投', 'I am away: how to vote this time'),
 };
-const poll = computed(() => estate.polls.find(({ state }) => state === 'open') ?? estate.polls.find(({ state, never_began }) => state === 'announced' && !never_began));
+const poll = computed(
+  () => estate.polls.find(({ state }) => state === 'open') ?? estate.polls.find(({ state, never_began }) => state === 'announced' && !never_began),
+);
 </script>
 
 <template>

@@ -83,7 +83,9 @@ const T = {
     <a class="go" href="#/register"><AppIcon :icon="SquarePen" /><span class="grow">{{ say(W.register) }}</span><AppIcon :icon="ChevronRight" /></a>
   </div>
   <section v-if="latestEntries.value?.items.length !== 0" class="card lines">
-    <div class="card-head"><h2 id="latest">{{ say(T.latestEntries) }}</h2><a class="quiet" :href="linkTo('board')" aria-describedby="latest">{{ say(W.all) }}</a></div>
+    <div class="card-head"
+      ><h2 id="latest">{{ say(T.latestEntries) }}</h2><a class="quiet" :href="linkTo('board')" aria-describedby="latest">{{ say(W.all) }}</a></div
+    >
     <AskedPart v-slot="{ value }" :asked="latestEntries">
       <BoardLines :lines="value.items" />
     </AskedPart>

@@ -25,8 +25,7 @@ const OPEN = said('正在投票', 'Voting now');
 <template>
   <div class="cover">
     <p>
-      <span class="tag lamp">{{ say(OPEN) }}</span
-      >{{ ' ' }}
+      <span class="tag lamp">{{ say(OPEN) }}</span>{{ ' ' }}
       <span v-if="poll.closes" class="keep">{{ say(left(poll.closes, serviceNow())) }}</span>
     </p>
     <h1 tabindex="-1" lang="zh-CN">{{ poll.title }}</h1>

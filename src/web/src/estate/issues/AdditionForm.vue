@@ -24,7 +24,9 @@ const { community, poll, number, withdraws } = defineProps<{
   /** The owner's name. */
   name: string;
 }>();
-const [route, link] = poll ? [`polls/${poll}/objections/${number}`, `#/issues/poll/${poll}/${number}`] : [`communities/${community}/issues/${number}`, `#/issues/${number}`];
+const [route, link] = poll
+  ? [`polls/${poll}/objections/${number}`, `#/issues/poll/${poll}/${number}`]
+  : [`communities/${community}/issues/${number}`, `#/issues/${number}`];
 const goBack = (): void => location.replace(link);
 useHead(() => ({ title: formatIssueNumber(Number(number)), back: goBack }));
 

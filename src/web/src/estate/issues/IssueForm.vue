@@ -117,7 +117,11 @@ async function remindOrSubmit(): Promise<void> {
       <p v-if="isReminderShown" ref="reminder" class="panel warn" role="alert">{{ say(T.sharedDetailsReminder) }}</p>
       <PrivacyNote />
       <FormProblem :problem="problem" />
-      <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ say(sending ? W.sending : sender.owner ? sendAs(sender.owner.name) : T.sendIssue) }}</button></div>
+      <div class="foot"
+        ><button type="submit" class="button main" :disabled="sending">{{
+          say(sending ? W.sending : sender.owner ? sendAs(sender.owner.name) : T.sendIssue)
+        }}</button></div
+      >
     </form>
   </template>
 </template>

@@ -34,7 +34,10 @@ function nameUnit({ address, purpose }: Home['units'][number]): string {
 const countDone = (count: number): Said => said(`${count} 件，在下面`, `${count} below`);
 const nameCoOwners = (names: readonly string[]): Said => said(`共有人：${names.join('、')}`, `Co-owners: ${names.join(', ')}`);
 const describeChange = ({ zh, en }: Said): Said =>
-  said(`${zh}登记或更改。不是您要改的，请找居委会或街道。`, `Given or changed on ${en}. If you did not ask for that, tell the residents’ committee or the street office.`);
+  said(
+    `${zh}登记或更改。不是您要改的，请找居委会或街道。`,
+    `Given or changed on ${en}. If you did not ask for that, tell the residents’ committee or the street office.`,
+  );
 </script>
 
 <template>
@@ -53,8 +56,7 @@ const describeChange = ({ zh, en }: Said): Said =>
     <div class="card things">
       <div v-for="poll in openPolls" :key="poll.id">
         <p class="row thing-name">
-          <b lang="zh-CN">{{ poll.title }}</b
-          >{{ ' ' }}
+          <b lang="zh-CN">{{ poll.title }}</b>{{ ' ' }}
           <span v-if="poll.closes" class="soft">{{ say(left(poll.closes, serviceNow())) }}</span>
         </p>
         <p :id="`not-shown-${poll.id}`" class="soft">{{ say(T.ballotNotShown) }}</p>
@@ -75,8 +77,7 @@ const describeChange = ({ zh, en }: Said): Said =>
     <div class="card things">
       <div v-for="(unit, index) in home.units" :key="index">
         <p class="row thing-name">
-          <b>{{ nameUnit(unit) }}</b
-          >{{ ' ' }}
+          <b>{{ nameUnit(unit) }}</b>{{ ' ' }}
           <span>{{ say(area(unit.area)) }}</span>
         </p>
         <p v-if="unit.co_owners.length > 0" class="soft">{{ say(nameCoOwners(unit.co_owners)) }}</p>
@@ -101,8 +102,7 @@ const describeChange = ({ zh, en }: Said): Said =>
     <div class="card things">
       <div>
         <p v-if="phone" class="row thing-name">
-          <b>{{ say(T.phone) }}</b
-          >{{ ' ' }}
+          <b>{{ say(T.phone) }}</b>{{ ' ' }}
           <span>{{ phone }}</span>
         </p>
         <p v-else>{{ say(T.lentPhone) }}</p>

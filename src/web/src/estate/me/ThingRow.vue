@@ -15,8 +15,7 @@ const langOf = ({ zh, en }: Thing['title']): string | undefined => (zh === en ? 
   <component :is="thing.href ? 'a' : 'div'" class="row" :href="thing.href">
     <div class="grow">
       <p class="row thing-name">
-        <b :lang="langOf(thing.title)">{{ say(thing.title) }}</b
-        >{{ ' ' }}
+        <b :lang="langOf(thing.title)">{{ say(thing.title) }}</b>{{ ' ' }}
         <span v-if="thing.tag" class="tag" :class="thing.tag.tone">{{ say(thing.tag.words) }}</span>
       </p>
       <p v-for="(line, index) in thing.lines" :key="index" class="soft" :lang="langOf(line)">{{ say(line) }}</p>

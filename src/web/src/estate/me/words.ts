@@ -42,7 +42,10 @@ export const ACTS = {
     question: (name: string): Said => said(`让所有手机都不再记住${name}？`, `Make every phone forget ${name}?`),
     effects: [said('办过的事都还在。下次打开“我家”，要再收一次验证码。', 'What you did is kept. The next visit takes a new code.')],
     done: said('已在所有手机上退出', 'Signed out everywhere'),
-    next: said('手机卡也丢了的，请挂失，或者在小区主页点“换手机号”。', 'If the SIM card was lost too, have it blocked, or ask for a new number on the estate’s page.'),
+    next: said(
+      '手机卡也丢了的，请挂失，或者在小区主页点“换手机号”。',
+      'If the SIM card was lost too, have it blocked, or ask for a new number on the estate’s page.',
+    ),
   },
   'remove-phone': {
     title: T.removePhone,
@@ -52,7 +55,10 @@ export const ACTS = {
         '删除后，这个号码收不到验证码，也打不开“我家”。共有人留了手机号的，验证码改发给共有人。',
         'It will get no codes, and cannot open this page. If a co-owner has a number, your codes go there.',
       ),
-      said('您仍是业主，可以用纸质选票。已开始的投票和联名，仍用这个号码。', 'You stay an owner, and can vote on paper. Votes and petitions that have begun keep the number.'),
+      said(
+        '您仍是业主，可以用纸质选票。已开始的投票和联名，仍用这个号码。',
+        'You stay an owner, and can vote on paper. Votes and petitions that have begun keep the number.',
+      ),
     ],
     done: said('手机号已删除', 'The number is removed'),
     next: said(

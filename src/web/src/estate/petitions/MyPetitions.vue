@@ -49,7 +49,16 @@ async function signOut(): Promise<void> {
       <FormProblem :problem="problem" />
       <button type="button" class="quiet" @click="send(signOut)">{{ say(T.signOut) }}</button>
     </template>
-    <IdentityForm v-else :community="estateId" draft="initiator" is-phone-only :heading="T.myPetitions" :phone="phone" :send-code="sendCode" :submit="submitCode">
+    <IdentityForm
+      v-else
+      :community="estateId"
+      draft="initiator"
+      is-phone-only
+      :heading="T.myPetitions"
+      :phone="phone"
+      :send-code="sendCode"
+      :submit="submitCode"
+    >
       <template #default="{ wrong }">
         <TextField
           v-model="fields.phone"

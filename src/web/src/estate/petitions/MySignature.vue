@@ -100,7 +100,9 @@ async function submitCode(body: object, key: Form['key']): Promise<void> {
         <p class="small">{{ say(T.mayWithdraw) }}</p>
         <button type="button" class="button" :disabled="sending" @click="changeSignature('DELETE')">{{ say(T.withdrawSignature) }}</button>
       </template>
-      <button v-else-if="maySign && value.receipt" type="button" class="button" :disabled="sending" @click="changeSignature('PUT')">{{ say(T.signNow) }}</button>
+      <button v-else-if="maySign && value.receipt" type="button" class="button" :disabled="sending" @click="changeSignature('PUT')">{{
+        say(T.signNow)
+      }}</button>
     </section>
     <FormProblem :problem="problem" />
     <p><button type="button" class="quiet" @click="pass = ''">{{ say(T.otherOwner) }}</button></p>

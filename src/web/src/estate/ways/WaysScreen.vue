@@ -29,8 +29,14 @@ const AWAY: Topic = {
   ways: ['sms', 'post', 'proxy'],
   intro: said('这次投票只认名册上原来的手机号。', 'This vote uses the number that was on the roll.'),
   inLists: [
-    said('名册上的手机号还在用，在哪里都能用手机办；不用了，请先换手机号。', 'With the number on the roll you can answer from anywhere. If it is gone, change it first.'),
-    said('也可以写一份委托书，签上名，请亲友带给业委会，替您在纸上签字。', 'Or sign an authority, with which somebody goes to the committee and signs on paper for you.'),
+    said(
+      '名册上的手机号还在用，在哪里都能用手机办；不用了，请先换手机号。',
+      'With the number on the roll you can answer from anywhere. If it is gone, change it first.',
+    ),
+    said(
+      '也可以写一份委托书，签上名，请亲友带给业委会，替您在纸上签字。',
+      'Or sign an authority, with which somebody goes to the committee and signs on paper for you.',
+    ),
   ],
 };
 const PAPER: Topic = {
@@ -39,7 +45,10 @@ const PAPER: Topic = {
   ways: ['paper'],
   intro: said('纸质选票一样算数，工作人员送上门。', 'A paper ballot counts just the same, and is brought to your door.'),
   inLists: [
-    said('请找楼栋长或业委会：上门记下您的回答，或者给您一张表，由您签字。', 'Ask your building’s chief or the committee. They note your answer at the door, or give you a form to sign.'),
+    said(
+      '请找楼栋长或业委会：上门记下您的回答，或者给您一张表，由您签字。',
+      'Ask your building’s chief or the committee. They note your answer at the door, or give you a form to sign.',
+    ),
     said('经手的人看得到您的回答。', 'Whoever takes your answer sees it.'),
   ],
 };

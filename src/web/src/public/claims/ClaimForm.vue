@@ -52,7 +52,16 @@ const submit = (): Promise<void> =>
     <TextField v-if="isCorrection" v-model="note" :label="say(W.correctNote)" :hint="say(W.noteHint)" :lines="3" :most="500" :wrong="wrong['note'] ?? ''" />
     <FlatField v-model="unit" :community="community" :wrong="findFlatComplaint(wrong)" />
     <TextField v-model="name" :label="say(W.name)" :hint="say(W.nameHint)" :most="60" autocomplete="name" :wrong="wrong['name'] ?? ''" />
-    <TextField v-model="phone" :label="say(W.phone)" :hint="say(W.phoneHint)" :most="20" type="tel" inputmode="tel" autocomplete="tel" :wrong="wrong['phone'] ?? ''" />
+    <TextField
+      v-model="phone"
+      :label="say(W.phone)"
+      :hint="say(W.phoneHint)"
+      :most="20"
+      type="tel"
+      inputmode="tel"
+      autocomplete="tel"
+      :wrong="wrong['phone'] ?? ''"
+    />
     <ChoiceField v-model="basis" :label="say(W.basis)" :choices="bases()" :wrong="wrong['basis'] ?? ''" />
     <TextField v-if="!isCorrection" v-model="note" :label="say(W.note)" :hint="say(W.noteHint)" :lines="3" :most="500" optional :wrong="wrong['note'] ?? ''" />
     <PrivacyNote />

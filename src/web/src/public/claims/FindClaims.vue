@@ -39,11 +39,22 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
     <p v-if="pass.claims.length === 0" class="panel">{{ say(W.findNone) }}</p>
     <div v-else class="card lines">
       <button v-for="claim in pass.claims" :key="claim.number" type="button" class="go" @click="emit('found', { number: claim.number, secret: pass.secret })">
-        <span class="grow">{{ say(toThing(claim).title) }}</span><span class="soft small">{{ say(CLAIM_STATES[claim.state]) }}</span><AppIcon :icon="ChevronRight" />
+        <span class="grow">{{ say(toThing(claim).title) }}</span><span class="soft small">{{ say(CLAIM_STATES[claim.state]) }}</span><AppIcon
+          :icon="ChevronRight"
+        />
       </button>
     </div>
   </template>
-  <IdentityForm v-else draft="claim.find.code" is-phone-only :community="community" :heading="W.findHeading" :phone="fields.phone" :send-code="sendCode" :submit="submit">
+  <IdentityForm
+    v-else
+    draft="claim.find.code"
+    is-phone-only
+    :community="community"
+    :heading="W.findHeading"
+    :phone="fields.phone"
+    :send-code="sendCode"
+    :submit="submit"
+  >
     <template #default="{ wrong }">
       <TextField v-model="fields.phone" :label="say(W.findPhone)" :most="20" type="tel" inputmode="tel" autocomplete="tel" :wrong="wrong['phone']" />
     </template>

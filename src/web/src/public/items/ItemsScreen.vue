@@ -69,7 +69,7 @@ const access = computed(() => ({ poll: poll.id, pending: !poll.meeting, erased: 
     <FoldPart v-if="item.text" :title="say(W.fullText)" :icon="FileText"><p class="text" lang="zh-CN">{{ item.text }}</p></FoldPart>
   </section>
 
-  <SharesPart v-if="showsShares" :source="path('shares')" />
+  <SharesPart v-if="showsShares" :community="poll.community" :source="path('shares')" />
   <section v-if="poll.annexes" class="card" aria-labelledby="annexes">
     <h2 id="annexes">{{ say(W.annexes) }}</h2>
     <AnnexList v-bind="access" :annexes="poll.annexes" />

@@ -15,7 +15,11 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
 import '../../base/styles/cost.css';
 
-const { community, source, final = false } = defineProps<{
+const {
+  community,
+  source,
+  final = false,
+} = defineProps<{
   community: string;
   /** The path of the table. */
   source: `polls/${string}/shares` | `communities/${string}/board/${string}/shares`;

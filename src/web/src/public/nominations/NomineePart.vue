@@ -33,7 +33,9 @@ const emit = defineEmits<{ /** The owner has to enter a code first. */ act: []; 
 const headers = { 'Yepiao-Secret': secret };
 const ownRoute = `polls/${encodeURIComponent(poll.id)}/nominations/own` as const;
 const asked = ask(async () => ({
-  own: await (number ? fetchJson(`nominations/${encodeURIComponent(number)}`, { headers, fresh: true }) : orNone(fetchJson(ownRoute, { headers, fresh: true }))),
+  own: await (number
+    ? fetchJson(`nominations/${encodeURIComponent(number)}`, { headers, fresh: true })
+    : orNone(fetchJson(ownRoute, { headers, fresh: true }))),
 }));
 const own = computed(() => asked.value?.own);
 
@@ -102,7 +104,9 @@ async function reload(): Promise<void> {
     <template v-else>
       <p v-if="isNew" class="note good" role="status"><AppIcon :icon="Check" /><b class="grow">{{ say(W.taken) }}</b></p>
       <OwnNomination :own="own" :secret="secret" :may-act="mayAct" :reload="reload" @act="emit('act')" />
-      <button v-if="name && own.standing === 'withdrawn' && poll.state === 'nominating'" type="button" class="button" @click="standsAgain = true">{{ say(W.again) }}</button>
+      <button v-if="name && own.standing === 'withdrawn' && poll.state === 'nominating'" type="button" class="button" @click="standsAgain = true">{{
+        say(W.again)
+      }}</button>
     </template>
   </AskedPart>
 </template>

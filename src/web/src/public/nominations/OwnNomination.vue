@@ -62,7 +62,9 @@ const withdraw = (): Promise<void> =>
     <h2 id="own">{{ say(STANDINGS[own.standing] ?? said(own.standing, own.standing)) }}</h2>
     <template v-if="own.reasons.length > 0">
       <p>{{ say(W.reasons) }}</p>
-      <ul><li v-for="reason in own.reasons" :key="reason">{{ say(REASONS[reason] ?? said(reason, reason)) }}</li></ul>
+      <ul
+        ><li v-for="reason in own.reasons" :key="reason">{{ say(REASONS[reason] ?? said(reason, reason)) }}</li></ul
+      >
     </template>
     <p v-if="own.stays_on_ballot">{{ say(W.stays) }}</p>
     <p v-if="own.standing === 'in_review'" class="small">{{ isToldBySms('nomination') ? say(W.toldBySms) : '' }} {{ say(W.later) }}</p>

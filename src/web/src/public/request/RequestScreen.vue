@@ -13,7 +13,9 @@ const AWAY = said('人在外地：邮寄或委托', 'I am away: post or a proxy'
 
 <template>
   <div class="card lines">
-    <a class="go" :href="`/e/${poll.community}#/away/${poll.id}`"><AppIcon :icon="MapPin" /><span class="grow">{{ say(AWAY) }}</span><AppIcon :icon="ChevronRight" /></a>
+    <a class="go" :href="`/e/${poll.community}#/away/${poll.id}`"
+      ><AppIcon :icon="MapPin" /><span class="grow">{{ say(AWAY) }}</span><AppIcon :icon="ChevronRight" /></a
+    >
   </div>
   <RequestForm :poll="poll" :ways="['slip', 'paper']" />
 </template>

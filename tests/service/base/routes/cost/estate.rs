@@ -233,6 +233,11 @@ fn measure_owners(server: &Server, meter: &Meter<'_>, public: &str, list: &str, 
     let answer = json!({ "id": "a".repeat(32), "answers": [1] });
     meter.measure("lists_add_own_line", "", |index| drop(own("POST", index).json(&answer).send().ok(200)));
     meter.measure("lists_show_own_line", "", |index| drop(own("GET", index).send().ok(200)));
+    let as_owner = |method: &str, rest: &str, index: usize| {
+        server.request(method, &format!("{public}/owner/{rest}")).header("Yepiao-Secret", &passes[index]).send()
+    };
+    meter.measure("public_show_owner_home", "", |index| drop(as_owner("GET", "home", index).ok(200)));
+    meter.measure_step("public_remove_owner_phone", |index| drop(as_owner("DELETE", "phone", index).ok(204)));
     let signer_pass = format!("{public}/petitions/{petition}/pass");
     let passes =
         create_passes("petitions_create_signer_pass", 4, (&signer_code, &signer_pass), |owner| json!({ "owner": owner }));

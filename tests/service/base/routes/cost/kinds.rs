@@ -17,6 +17,7 @@ pub(super) const MEASURED: &str = "
     public_create_owner_pass public_download_entry_annex public_download_frozen_entry public_file public_holders public_list
     public_list_estates public_list_polls public_list_public_board public_notices public_package
     public_public_list public_public_rules public_raise public_request_owner_code public_roll public_roll_corrections public_show
+    public_remove_owner_phone public_show_owner_home
     public_show_committee public_show_estate public_show_public_entry public_steps_taken
     rolls_changes rolls_list rolls_list_overlaps rolls_voters slips_list terms_list_terms
     public_show_sms_state staff_show_account_warnings system_list_estate_usage system_list_sign_ins system_show_checks
@@ -159,20 +160,25 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
     ),
     (
         "finds one row by its key",
-        "claims_look claims_reject claims_withdraw units_look imports_discard imports_forget_word
+        "claims_request_claimant_code claims_create_claimant_pass
+         claims_look claims_reject claims_withdraw units_look imports_discard imports_forget_word
          issues_assign_issue issues_link_issue issues_look_at_issue issues_reply_to_issue issues_take_down_issue_reply
+         issues_add_to_issue issues_list_own_issues public_add_to_objection public_list_own_objections
          lists_delete_list lists_answer_comment objections_answer_one objections_answer_many objections_look
          notices_show notices_change notices_discard notices_postings notices_post notices_read_taken_down_text
          notices_read_text_to_put_back
          public_notice public_notice_frozen public_notice_print public_notice_text
          petitions_request_initiator_code petitions_create_initiator_pass petitions_abandon_petition
+         petitions_resume_initiator petitions_forget_initiator
          counting_show_time_stamps counting_download_opening_stamp counting_download_certificate_stamp",
     ),
     (
         "finds one voter by flat, slip, paper or credential, each of which has an index",
         "public_request_owner_code_again counting_request_record_code counting_create_record_pass
+         public_resume_owners public_sign_owner_out
          voting_send_code voting_confirm voting_refer voting_report voting_request_reminder voting_request_with_slip
          voting_request_by_address voting_finish_request voting_ask_for_code voting_release voting_take_out
+         voting_create_own_request voting_show_own_request voting_show_callbacks
          voting_find_receipt voting_find_trackers voting_hand_in_receipt
          slips_reissue slips_code slips_send slips_void slips_deliver slips_take_back slips_record_visit slips_withdraw_visit
          papers_issue papers_hand_over papers_receive papers_enter_envelope papers_discard_entries
@@ -188,8 +194,10 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          nominations_identify nominations_look nominations_record_photo nominations_look_at_photo nominations_reopen
          nominations_review nominations_record_withdrawal nominations_show nominations_amend nominations_agree
          nominations_ask_consent nominations_photo nominations_withdraw nominations_nominate nominations_ask
+         nominations_show_own_nomination nominations_submit_own_nomination
          nominations_ask_again public_published public_lots public_published_photo",
     ),
+    ("reads the flats of one building, by a range of an index", "public_list_flats"),
     (
         "reads one committee and its meetings",
         "meetings_tick_duty meetings_untick_duty meetings_create_meeting meetings_show_meeting_attendance meetings_show_meeting
