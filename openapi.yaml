@@ -35032,7 +35032,7 @@ components:
         share:
           type: integer
           format: int64
-          description: What these flats pay of a signed vote's cost, in fen (0.01 yuan). Missing if no shares are saved.
+          description: What these flats pay of a signed vote's cost, in fen (0.01 yuan). Only in a GET, with shares.
           minimum: 0
         units:
           type: array

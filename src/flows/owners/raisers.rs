@@ -87,8 +87,9 @@ pub(crate) fn sign_statement(ctx: &mut Context<'_>, community: &str, pass: &str,
     Ok(())
 }
 
-fn digest_holder(ctx: &Context<'_>, community: &str, holder: &str) -> String {
-    ctx.vault.keyed_digest("raiser", &[community, holder])
+/// It names whose phone got the code, so that a co-owner's phone opens nothing that the owner wrote with their own.
+fn digest_holder(ctx: &Context<'_>, community: &str, holder: &str, phone_holder: &str) -> String {
+    ctx.vault.keyed_digest("raiser", &[community, holder, phone_holder])
 }
 
 fn digest_typed(ctx: &Context<'_>, community: &str, name: &str, number: &str) -> String {
@@ -104,7 +105,7 @@ pub(in crate::flows) fn link_statement(
     sender: &Objector,
 ) -> Result<()> {
     let digest = match (&sender.sign_in, find_mobile(&sender.contact).map(Zeroizing::new)) {
-        (Some(sign_in), _) => digest_holder(ctx, community, &sign_in.holder),
+        (Some(sign_in), _) => digest_holder(ctx, community, &sign_in.holder, &sign_in.phone_holder),
         (None, Some(number)) => digest_typed(ctx, community, &sender.name, &number),
         (None, None) => return Ok(()),
     };
@@ -113,7 +114,7 @@ pub(in crate::flows) fn link_statement(
 
 fn list_digests(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<String>> {
     let typed = find_number(ctx, community, owner)?.map(|number| digest_typed(ctx, community, &owner.name, &number));
-    Ok(typed.into_iter().chain([digest_holder(ctx, community, &owner.holder)]).collect())
+    Ok(typed.into_iter().chain([digest_holder(ctx, community, &owner.holder, owner.phone_holder())]).collect())
 }
 
 /// The ids of the owner's newest statements of this kind.

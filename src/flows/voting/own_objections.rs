@@ -51,6 +51,8 @@ pub(crate) fn add_to_objection(ctx: &mut Context<'_>, poll: &str, pass: &str, nu
     }
     let mut statement = objections::open_statement(ctx, &row)?;
     addition.append_to(ctx, &community.id, &owner, &mut statement)?;
+    // On PostgreSQL the number can be changed back between two statements, so the pass is checked again.
+    addition.authenticate(ctx, &community.id, pass)?;
     let [_, text] = statement.seal(ctx, objections::locations(&row.id))?;
     row.text = text;
     let action = if addition.withdraws {

@@ -26,7 +26,7 @@ pub(crate) struct VoterRequest {
     pub(crate) wants: RequestKind,
     /// Whether the voter used their slip to make the request.
     pub(crate) with_slip: bool,
-    /// Whether the request is hidden once the voter has voted.
+    /// No longer read: a request that a vote hid would show the vote.
     pub(crate) ends_with_vote: bool,
     /// When the voter first made the request.
     pub(crate) asked_at: Millis,
@@ -64,7 +64,6 @@ pub(crate) fn find_open_request(
 pub(crate) fn renew(conn: &mut Connection, request: &VoterRequest) -> Result<()> {
     let change = (
         voter_requests::with_slip.eq(request.with_slip),
-        voter_requests::ends_with_vote.eq(request.ends_with_vote),
         voter_requests::callbacks.eq(request.callbacks.as_deref()),
         voter_requests::is_remote.eq(request.is_remote),
     );

@@ -8,6 +8,7 @@ use crate::stories;
 use crate::support::owner::Browser;
 use crate::support::server::{Answer, Server};
 use crate::voting::casting::world::Open;
+use crate::voting::paper::Desk;
 
 /// 101 owns a flat and a parking space. 102 shares a flat with 103, who has no number and another flat.
 fn write_roll(first_owner: u32) -> String {
@@ -145,6 +146,24 @@ fn an_owner_removes_their_number_only_with_a_new_code(server: &Server) {
     assert!(home["phone"] == "139****9876" && home["phone_changed_at"].is_string(), "{home}");
 }
 
+fn a_co_owners_phone_opens_nothing_that_the_owner_wrote_with_their_own(server: &Server) {
+    let id_column = format!("{},", id_number(103));
+    let estate = Estate::with_roll(server, &write_roll(101).replace(&id_column, &format!("{id_column}{}", phone_of(103))));
+    let pass = estate.pass_by_phone("3", 103, &name_of(103), &phone_of(103));
+    let claim = json!({ "unit": to_unit(103), "name": name_of(103), "phone": "13904319876", "basis": "certificate" });
+    for (rest, body) in [("issues", json!({ "text": "楼道渗水" })), ("claims", claim)] {
+        let path = format!("/api/v1/public/communities/{}/{rest}", estate.community);
+        server.request("POST", &path).header("Yepiao-Secret", &pass).json(&body).send().ok(201);
+    }
+    let count_own = |pass: &str| {
+        let home = get_home(&estate, pass).ok(200);
+        ["issues", "claims"].map(|part| home[part].as_array().unwrap().len())
+    };
+    assert_eq!(count_own(&pass), [1, 1]);
+    ask(server, "DELETE", &estate.community, "phone", &pass).ok(204);
+    assert_eq!(count_own(&estate.pass_by_phone("3", 102, &name_of(103), &phone_of(102))), [0, 0]);
+}
+
 fn the_home_is_the_same_after_opening_and_signing_petitions(server: &Server) {
     let estate = petitions::Estate::new(server);
     estate.chair.takes(&estate.community, petitions::roll("3", phone_of).as_bytes());
@@ -175,10 +194,27 @@ fn the_home_is_the_same_after_a_secret_ballot(server: &Server) {
     assert_eq!(ask(server, "GET", community, "home", &pass).ok(200), before);
 }
 
+fn only_the_owner_sees_that_a_paper_ballot_was_issued(server: &Server) {
+    let desk = Desk::new(server, 4, &[], 1);
+    let (community, path) = (&desk.open.poll.community, desk.open.path("voter-requests/own"));
+    let unit = json!({ "building": "1", "stair": "1", "room": "101" });
+    let created = server.post(&path, &json!({ "unit": unit, "way": "post", "phone": "13900002468" })).ok(201);
+    let pass = sign_in(server, community, &json!({ "unit": unit, "name": "业主甲" }), "13804310000");
+    let read_states = || {
+        let followed = server.request("GET", &path).header("Yepiao-Secret", created["ticket"].as_str().unwrap()).send();
+        [followed.ok(200)["state"].take(), ask(server, "GET", community, "home", &pass).ok(200)["requests"][0]["state"].take()]
+    };
+    assert_eq!(read_states(), ["waiting", "waiting"]);
+    desk.gives(0);
+    assert_eq!(read_states(), ["closed", "delivered"]);
+}
+
 stories!(
+    only_the_owner_sees_that_a_paper_ballot_was_issued,
     the_home_shows_own_flats_and_answers_but_no_choice_of_a_signed_vote,
     a_seller_has_no_home_and_the_buyer_inherits_nothing,
     an_owner_removes_their_number_only_with_a_new_code,
+    a_co_owners_phone_opens_nothing_that_the_owner_wrote_with_their_own,
     the_home_is_the_same_after_opening_and_signing_petitions,
     the_home_is_the_same_after_a_secret_ballot,
 );

@@ -116,8 +116,14 @@ fn an_owner_finds_own_claims_but_not_those_of_others_with_the_same_phone(server:
         file("张三", NEW_PHONE, "none"),
     ];
     assert_eq!(claims.each_ref().map(|claim| claim.asks(server).status), [200, 200, 404, 404]);
+    // The chair can get an owner's pass, so it erases nothing.
+    let withdraw = |secret: &str| {
+        server.request("DELETE", &format!("/api/v1/public/claims/{}", claims[0].number)).header("Yepiao-Secret", secret).send()
+    };
+    withdraw(&pass).problem(403, "owner_code_needed");
     let home = server.request("GET", &public(&election, "owner/home")).header("Yepiao-Secret", &pass).send().ok(200).to_string();
-    assert_eq!(claims.map(|claim| home.contains(&claim.number.replace('-', ""))), [true, true, false, false]);
+    assert_eq!(claims.each_ref().map(|claim| home.contains(&claim.number.replace('-', ""))), [true, true, false, false]);
+    withdraw(prove_phone(server, &election, NEW_PHONE)["secret"].as_str().unwrap()).ok(204);
 }
 
 stories!(

@@ -243,7 +243,9 @@ fn resume_owners(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     responses((status = 204, description = "Signed out")))]
 async fn sign_owner_out(call: Call, path: PathParams<CommunityPath>, body: Body<OwnerSignOut>) -> Answer {
     let (cookie, secret) = (VisitorCookie::of_owner(&call), call.secret());
-    call.write_anonymous(body.raw_bytes(), move |ctx| {
+    // The reply has the cookie of those who stay, so only the same browser may get it again by an `Idempotency-Key`.
+    let request = [body.raw_bytes().as_ref(), cookie.value.as_bytes()].concat();
+    call.write_anonymous(request.into(), move |ctx| {
         let OwnerSignOut { id, everywhere } = body.read()?;
         let new_cookie = remembered::forget(ctx, &path.community, &cookie.value, id.as_deref())?;
         if everywhere == Some(true) {

@@ -26,7 +26,7 @@ pub(crate) struct Participation {
     pub(crate) receipts: Vec<IssuedReceipt>,
     /// Whether the owner was a voter at the publication, and was taken off the roll before the deadline.
     pub(crate) is_left_out: bool,
-    /// What the voter's flats pay of a signed vote's cost, in fen.
+    /// What the voter's flats pay of a signed vote's cost, in fen. Only [`load_with_share`] gives it.
     pub(crate) share: Option<u64>,
 }
 
@@ -39,6 +39,13 @@ pub(crate) fn authenticate(ctx: &mut Context<'_>, list: &NamedList, secret: &str
     }
 }
 
+/// Like [`load_participation`], with the owner's share. That opens all payers, so it is not done under the list's lock.
+pub(crate) fn load_with_share(ctx: &mut Context<'_>, list: &NamedList, owner: &Owner) -> Result<Participation> {
+    let participation = load_participation(ctx, list, owner)?;
+    let share = if participation.is_left_out { None } else { shares::find_share_of(ctx, list, &participation.units)? };
+    Ok(Participation { share, ..participation })
+}
+
 pub(crate) fn load_participation(ctx: &mut Context<'_>, list: &NamedList, owner: &Owner) -> Result<Participation> {
     let wanted = Wanted::Holder(&owner.holder);
     let electorate = Electorate::look_up(ctx, list, wanted)?;
@@ -46,9 +53,7 @@ pub(crate) fn load_participation(ctx: &mut Context<'_>, list: &NamedList, owner:
         return build_participation(ctx, list, &electorate, owner);
     }
     match electorate.look_up_published(ctx, list, wanted) {
-        Ok(Some(published)) => {
-            Ok(Participation { is_left_out: true, share: None, ..build_participation(ctx, list, &published, owner)? })
-        }
+        Ok(Some(published)) => Ok(Participation { is_left_out: true, ..build_participation(ctx, list, &published, owner)? }),
         Ok(None) | Err(Error::Refused(Refusal::Erased)) => Err(Refusal::NotOnList.into()),
         Err(error) => Err(error),
     }
@@ -148,6 +153,13 @@ fn build_participation(ctx: &mut Context<'_>, list: &NamedList, electorate: &Ele
     };
     let receipts = receipts::issue_receipts(ctx, list, &own_lines, &is_shown)?;
     let last_line = own_lines.into_iter().find(RankedLine::is_latest).filter(|_| list.row.purpose != Purpose::Comments);
-    let (units, share) = (voter.units.clone(), shares::find_share_of(ctx, list, &voter.units)?);
-    Ok(Participation { units, area: voter.area, last: last_line, comments, receipts, is_left_out: false, share })
+    Ok(Participation {
+        units: voter.units.clone(),
+        area: voter.area,
+        last: last_line,
+        comments,
+        receipts,
+        is_left_out: false,
+        share: None,
+    })
 }

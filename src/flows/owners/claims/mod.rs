@@ -13,7 +13,9 @@ mod own;
 mod review;
 
 pub(crate) use confirm::{DocumentData, RollChange, confirm};
-pub(crate) use own::{OwnClaim, find_by_secret, find_due_day, find_earliest_due_day, issue_pass, list_own, send_code};
+pub(crate) use own::{
+    OwnClaim, find_by_secret, find_due_day, find_earliest_due_day, find_to_erase, issue_pass, list_own, send_code,
+};
 pub(crate) use review::{claimant_name, get_details, get_file, page, reject};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;

@@ -102,11 +102,11 @@ pub(crate) fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) ->
     select_own(ctx, rows, |holder, person| belongs_to((holder, person), owner, phone.as_ref()))
 }
 
-/// A family or an agent shares one number, so the name must agree too.
+/// A family or an agent shares one number, so the name must agree too. A co-owner's phone opens only what was filed with it.
 fn belongs_to((holder, person): (Option<&str>, &PersonalData), owner: &Owner, phone: Option<&Zeroizing<String>>) -> bool {
     holder.map_or_else(
         || phone == Some(&person.phone) && name::is_same(&typed::name(&person.name), &typed::name(&owner.name)),
-        |holder| holder == owner.holder,
+        |holder| holder == owner.holder && (owner.phone_lender.is_none() || phone == Some(&person.phone)),
     )
 }
 
@@ -147,6 +147,13 @@ pub(crate) fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) 
     let phone = rolls::find_sms_number(ctx, &claim.community_id, owner.phone_holder())?;
     let holder = claim::find_holder(ctx.conn, &claim.id)?;
     if belongs_to((holder.as_deref(), &person), &owner, phone.as_ref()) { Ok(claim) } else { Err(Refusal::ClaimUnknown.into()) }
+}
+
+/// Like [`find_by_secret`], for erasing the claim or a document. An owner's pass is not enough: the chair can get one, and so can
+/// whoever holds a remembered phone.
+pub(crate) fn find_to_erase(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<Claim> {
+    let claim = find_by_secret(ctx, number, secret)?;
+    if find_pass_owner(ctx, &claim.community_id, secret)?.is_some() { Err(Refusal::OwnerCodeNeeded.into()) } else { Ok(claim) }
 }
 
 fn to_due_day(filed_at: Millis) -> Option<Date> {

@@ -1,7 +1,7 @@
 //! What became of a [request](super::requests): for its owner, and for the canvasser who goes to the door.
 //!
-//! A state follows from what the staff have done, and never from the log. So a request that a vote has taken off the staff's list
-//! goes on waiting here: the chair can get into an owner's 我家, and anybody can ask in the name of any flat.
+//! A state follows from what the staff have done, and never from the log. The chair can get into an owner's 我家, and
+//! anybody can ask in the name of any flat.
 
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
@@ -19,7 +19,7 @@ use crate::flows::{Context, Error, Fault, Result};
 use crate::store::accounts::membership;
 use crate::store::voting::slip::{self, Slip};
 use crate::store::voting::voter_request::{self, VoterRequest};
-use crate::store::voting::{poll_staff, slip_delivery, voter};
+use crate::store::voting::{paper, poll_staff, slip_delivery, voter};
 use crate::store::{Millis, text_enum};
 
 /// Longer than any voting lasts.
@@ -183,7 +183,13 @@ pub(crate) fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) ->
             let rows = voter_request::list_in_range(ctx.conn, &id, (number, number))?;
             for row in pick_newest(&rows) {
                 let callback = requests::open_callbacks(ctx, row)?.pop().filter(|_| row.is_remote);
-                own.push(load_progress(ctx, &poll, row, callback.map_or(row.wants.into(), |callback| callback.way))?);
+                let mut progress = load_progress(ctx, &poll, row, callback.map_or(row.wants.into(), |callback| callback.way))?;
+                // Unlike the holder of a ticket, the owner may know that the paper was handed over.
+                let is_closed = row.wants == RequestKind::Paper && progress.state == RequestState::Closed;
+                if is_closed && !paper::list_hand_overs(ctx.conn, &id, &[number])?.is_empty() {
+                    progress.state = RequestState::Delivered;
+                }
+                own.push(progress);
             }
         }
     }

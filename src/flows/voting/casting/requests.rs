@@ -5,10 +5,7 @@
 //!
 //! A request is closed when the slip is replaced or delivered, the paper ballot is handed over, somebody marks it as done, or the
 //! voting ends.
-//! Casting a vote closes a request only if the request was made with the slip. Otherwise staff could create a request for every
-//! home and learn who has voted by watching which requests disappear.
-
-use std::collections::HashSet;
+//! Casting a vote closes none: the staff would learn who has voted by watching which requests disappear.
 
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
@@ -27,7 +24,6 @@ use crate::flows::voting::casting::{CastingPoll, factor, session};
 use crate::flows::voting::opening::voters;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation};
-use crate::store::voting::log::{self, Participation};
 use crate::store::voting::voter;
 pub(crate) use crate::store::voting::voter_request::RequestKind;
 use crate::store::voting::voter_request::{self, VoterRequest};
@@ -148,7 +144,7 @@ enum Requester {
     /// Somebody who only entered the home's address.
     Anonymous,
     /// Somebody who has the slip.
-    SlipHolder { has_voted: bool },
+    SlipHolder,
 }
 
 pub(super) fn accepts_requests(poll: &Poll) -> bool {
@@ -182,8 +178,7 @@ pub(crate) fn due_at(poll: &Poll, requested_at: Millis) -> Millis {
 /// paper ballot are those who cannot receive the code.
 pub(crate) fn create_with_slip(ctx: &mut Context<'_>, poll: &CastingPoll, secret: &str, wish: &Wish) -> Result<String> {
     let session = session::load_active_session(ctx, poll, secret)?;
-    let has_voted = log::participation(ctx.conn, poll.poll_id(), &session.credential)?.is_some_and(|row| row.took_part());
-    save_request(ctx, (poll.poll_id(), session.number), wish, Requester::SlipHolder { has_voted })
+    save_request(ctx, (poll.poll_id(), session.number), wish, Requester::SlipHolder)
 }
 
 /// Records a request for the home at an address, in any format, and returns its id.
@@ -245,9 +240,7 @@ fn save_request(ctx: &mut Context<'_>, (poll, number): (&str, i64), wish: &Wish,
         callbacks: None,
         is_remote: true,
     });
-    row.with_slip |= matches!(requester, Requester::SlipHolder { .. });
-    // Take `ends_with_vote` from the newest request. Otherwise a request repeated after voting would never be listed.
-    row.ends_with_vote = matches!(requester, Requester::SlipHolder { has_voted: false });
+    row.with_slip |= matches!(requester, Requester::SlipHolder);
     match &wish.phone {
         Some(phone) => add_callback(ctx, &mut row, wish.way, phone)?,
         None => row.is_remote = false,
@@ -351,12 +344,6 @@ pub(crate) fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll)
     }
     let mut rows = voter_request::list_open_requests(ctx.conn, &poll.row.id)?;
     rows.retain(|(_, voter)| access.may_work_in(&voter.building));
-    let credentials = rows.iter().filter(|(row, _)| row.ends_with_vote).filter_map(|(_, voter)| voter.point.clone());
-    let voters: Vec<_> = credentials.map(|credential| (poll.row.id.as_str(), credential)).collect();
-    let participations = log::participations(ctx.conn, &voters)?;
-    let used_credentials: HashSet<String> =
-        participations.into_iter().filter(Participation::took_part).map(|row| row.credential).collect();
-    rows.retain(|(row, voter)| !row.ends_with_vote || voter.point.as_ref().is_none_or(|point| !used_credentials.contains(point)));
     let requests = rows.into_iter().map(|(row, voter)| {
         let callbacks = open_callbacks(ctx, &row)?;
         let is_asked =

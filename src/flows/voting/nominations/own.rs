@@ -77,11 +77,11 @@ pub(super) fn find_by_pass(ctx: &mut Context<'_>, number: &str, secret: &str) ->
         return Err(Refusal::NominationUnknown.into());
     }
     let community = poll.row.community_id.as_str();
-    // Only the nominee is told that it takes a fresh code.
-    pass::authenticate(ctx, community, secret)?;
     let stored = StoredNomination::open(ctx, row)?;
     let phone = rolls::find_sms_number(ctx, community, &owner.holder)?;
     let changed_at = phone_changes::find_last_change(ctx, community, &owner.holder)?;
+    // Only the nominee is told that it takes a fresh code. Checked last, because the number may have changed meanwhile.
+    pass::authenticate(ctx, community, secret)?;
     let is_new = changed_at.is_some_and(|at| ctx.now < expiry::add_days(at, NEW_NUMBER_WAIT_DAYS));
     if is_new && stored.content.as_ref().is_some_and(|content| content.phone != phone) {
         return Err(Refusal::NomineeNumberNew.into());

@@ -13238,7 +13238,7 @@ export interface components {
             receipts: components["schemas"]["ListReceipt"][];
             /**
              * Format: int64
-             * @description What these flats pay of a signed vote's cost, in fen (0.01 yuan). Missing if no shares are saved.
+             * @description What these flats pay of a signed vote's cost, in fen (0.01 yuan). Only in a GET, with shares.
              */
             share?: number;
             /** @description The flats for which the owner answers. */

@@ -10,6 +10,8 @@ export interface Form {
   readonly wrong: Readonly<Record<string, string>>;
   /** Header for a POST: the same again after a lost answer does nothing twice. */
   readonly key: (body: unknown) => Readonly<Record<string, string>>;
+  /** Removes what the service found wrong, for when the input has changed. */
+  readonly clear: () => void;
   /** Sends once. A second press meanwhile does nothing. */
   readonly send: (attempt: () => Promise<void>) => Promise<void>;
 }
@@ -24,10 +26,15 @@ export function useForm(within = ''): Form {
   const wrong = reactive<Record<string, string>>({});
   let sent = '';
   let key = '';
+  function clear(): void {
+    problem.value = undefined;
+    for (const name of Object.keys(wrong)) delete wrong[name];
+  }
   return {
     sending,
     problem,
     wrong,
+    clear,
     key(body) {
       const text = JSON.stringify(body);
       if (text !== sent || key === '') key = randomKey();
@@ -37,8 +44,7 @@ export function useForm(within = ''): Form {
     async send(attempt) {
       if (sending.value) return;
       sending.value = true;
-      problem.value = undefined;
-      for (const name of Object.keys(wrong)) delete wrong[name];
+      clear();
       try {
         await attempt();
         key = '';

@@ -132,7 +132,7 @@ fn a_vote_changes_neither_the_state_of_a_request_nor_the_doors(server: &Server) 
     let (voter, witness) = (of_room(&open, "1-1-101"), open.poll.appoints("teller"));
     let created = server.post(&own_path(&open.poll), &json!({ "session": open.page(voter).session, "way": "paper" })).ok(201);
     assert_eq!(list_pending(&open)[0]["with_slip"], true);
-    let look = || (follow(&open, &created), find_door(&open, &open.poll.chair));
+    let look = || (follow(&open, &created), find_door(&open, &open.poll.chair), list_pending(&open));
     let before = look();
     assert_eq!(before.1["requests"][0]["wants"], "paper");
     open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201);

@@ -105,10 +105,7 @@ fn a_request_ends_when_it_is_met(server: &Server) {
     desk.does(0, "hand-over", &json!({ "serial": issued["papers"][0]["serial"] })).ok(200);
     assert_eq!(count(), 1);
     votes(open, &desk.tellers[1], 2);
-    assert_eq!(count(), 0);
-    // Somebody else may have voted with the slip, so this one is heard.
-    with_slip(open, 2, "paper").ok(204);
-    assert_eq!(count(), 1);
+    assert_eq!(count(), 1, "a request that left the list would show the vote");
 }
 
 fn requests_by_address_do_not_tell_who_has_voted(server: &Server) {

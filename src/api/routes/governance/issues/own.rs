@@ -53,6 +53,8 @@ async fn add_to_issue(call: Call, path: PathParams<IssuePath>, body: Body<NewAdd
         let addition = Addition::from(body.read()?);
         let owner = addition.authenticate(ctx, &path.community, &pass)?;
         own::add_to_issue(ctx, &path.community, &owner, parse_number(&path.issue)?, &addition)?;
+        // On PostgreSQL the number can be changed back between two statements, so the pass is checked again.
+        addition.authenticate(ctx, &path.community, &pass)?;
         Ok(Ok(reply::no_content()))
     })
     .await

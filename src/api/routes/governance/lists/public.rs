@@ -67,7 +67,7 @@ struct MyParticipation {
     receipts: Vec<ListReceipt>,
     /// Whether the owner was taken off the roll between the publication and the deadline. The response then does not count.
     left_out: bool,
-    /// What these flats pay of a signed vote's cost, in fen (0.01 yuan). Missing if no shares are saved.
+    /// What these flats pay of a signed vote's cost, in fen (0.01 yuan). Only in a GET, with shares.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     share: Option<u64>,
 }
@@ -160,7 +160,7 @@ fn show_own_line(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let list = lists::load_public(ctx, &path.community, &path.list)?;
         let owner = own::authenticate(ctx, &list, &pass)?;
-        reply::json(200, &MyParticipation::from(own::load_participation(ctx, &list, &owner)?))
+        reply::json(200, &MyParticipation::from(own::load_with_share(ctx, &list, &owner)?))
     })
 }
 

@@ -181,13 +181,13 @@ async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Pay
 /// Remove a photo or document from an undecided claim.
 #[utoipa::path(delete, path = "/api/v1/public/claims/{number}/files/{file}",
     tag = "claims", operation_id = "detach", security(()),
-    params(ClaimFilePath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, a pass for its phone, or its owner's pass")),
+    params(ClaimFilePath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, or a pass for its phone")),
     responses((status = 204, description = "Deleted")))]
 async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
     call.write_anonymous_value(move |ctx| {
-        let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
+        let claim = claims::find_to_erase(ctx, &path.number, &secret)?;
         Ok(claims::remove_document(ctx, &claim, &path.file)?)
     })
     .await?;
@@ -199,13 +199,13 @@ async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
 /// Its personal data are erased at once.
 #[utoipa::path(delete, path = "/api/v1/public/claims/{number}",
     tag = "claims", operation_id = "withdraw", security(()),
-    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, a pass for its phone, or its owner's pass")),
+    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, or a pass for its phone")),
     responses((status = 204, description = "Withdrawn")))]
 async fn withdraw_claim(call: Call, path: PathParams<ClaimNumberPath>) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
     call.write_anonymous_value(move |ctx| {
-        let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
+        let claim = claims::find_to_erase(ctx, &path.number, &secret)?;
         Ok(claims::withdraw(ctx, &claim)?)
     })
     .await?;

@@ -100,9 +100,11 @@ watch(
 
 <template>
   <p v-if="isRenewing || (session.isLoading && !owner)" class="soft" role="status">{{ say(W.waiting) }}</p>
-  <template v-else-if="owner" :key="owner.id">
-    <!-- An attribute `name` would choose the slot. -->
-    <slot v-bind="{ pass: owner.pass, name: owner.name, flat: owner.unit, hasCode: owner.hasCode, leave }" />
+  <template v-else-if="owner">
+    <!-- The key mounts the slot anew for another owner. An attribute `name` would choose the slot. -->
+    <template v-for="{ id, pass, name, unit, hasCode } in [owner]" :key="id">
+      <slot v-bind="{ pass, name, flat: unit, hasCode, leave }" />
+    </template>
   </template>
   <OwnerChoice
     v-else-if="!session.owner && session.remembered.length > 0 && !options.isAdding"

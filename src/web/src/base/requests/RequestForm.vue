@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Asks the staff for one of some ways to vote, and then shows what became of it. Anybody can type a flat, so a request changes nothing by itself. */
-import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue';
+import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { fetchJson } from '../api.ts';
 import { ask, type Schema } from '../asked.ts';
 import { deadline, room, short } from '../figures.ts';
@@ -16,7 +16,7 @@ import ProblemNote from '../parts/ProblemNote.vue';
 import TextField from '../parts/TextField.vue';
 import { PAPER_MAY_SHOW } from '../secrecy.ts';
 import { isToldBySms } from '../sms-promise.ts';
-import { isPending, isRemote, type OwnRequest, type Way } from './request.ts';
+import { isForPaper, isPending, isRemote, type OwnRequest, type Way } from './request.ts';
 import RequestCard from './RequestCard.vue';
 import { keepTicket, loadKeptRequests, type KeptRequest } from './tickets.ts';
 import { CHOICES, listSteps, OFFICE, W } from './words.ts';
@@ -37,7 +37,8 @@ const way = ref<Way | ''>(ways.length === 1 ? (ways[0] ?? '') : '');
 const isAway = computed(() => ways.some(isRemote));
 const unit = ref(loadIdentity(poll.community).unit);
 const phone = ref('');
-const { sending, problem, wrong, send } = useForm();
+const { sending, problem, wrong, clear, send } = useForm();
+watch([unit, phone, way], clear);
 
 const kept = ask(async (): Promise<KeptRequest[]> => {
   const ofPhone = await loadKeptRequests(poll.id, ways);
@@ -115,7 +116,7 @@ async function askAgain(): Promise<void> {
       <ol v-if="listStepsOf(way).length > 0" class="request-steps small">
         <li v-for="step in listStepsOf(way)" :key="step">{{ step }}</li>
       </ol>
-      <p v-if="['paper', 'post', 'proxy'].includes(way)" class="panel warn small">{{ say(PAPER_MAY_SHOW) }}</p>
+      <p v-if="way && isForPaper(way)" class="panel warn small">{{ say(PAPER_MAY_SHOW) }}</p>
     </div>
     <FlatField v-model="unit" :community="poll.community" :wrong="lacksBuilding ? say(W.wholeFlat) : findFlatComplaint(wrong)" />
     <template v-if="isAway">
@@ -131,7 +132,7 @@ async function askAgain(): Promise<void> {
       />
       <p v-if="isToldBySms('request') && !phone.trim().startsWith('+')" class="small">{{ say(W.toldBySms) }}</p>
     </template>
-    <FormProblem :problem="problem" />
+    <FormProblem :problem="lacksBuilding ? undefined : problem" />
     <PrivacyNote />
     <HelperPart :contact="poll.contact" />
     <div class="foot">

@@ -43,13 +43,23 @@ const ENDS: Readonly<Record<Exclude<OwnRequest['state'], 'waiting' | 'ready'>, O
     tag: said('申请已结束', 'Closed'),
     tone: '',
     line: said(
-      '可能已经发出，也可能没有办。没有收到的话，请打电话问，或再申请一次。',
-      'It may have been sent, or not. If you have received nothing, call or ask again.',
+      '工作人员结束了这个申请。没有收到的话，请打电话问，或再申请一次。',
+      'The staff have ended this request. If you have received nothing, call or ask again.',
     ),
   },
   expired: { tag: said('已结束', 'Over'), tone: '', line: said('这次投票已经结束。', 'The voting is over.') },
 };
 
+const PAPER_ISSUED: Omit<RequestWords, 'title'> = {
+  tag: said('已发出', 'Issued'),
+  tone: 'good',
+  line: said(
+    '纸质选票已经发出，要在截止前交回。没有收到的话，请打电话问。',
+    'The paper ballot is issued, and has to be back before the end. If it does not come, call.',
+  ),
+};
+
+export const isForPaper = (way: Way): boolean => way !== 'slip' && way !== 'sms';
 export const isRemote = (way: Way): boolean => way !== 'slip' && way !== 'paper';
 export const isPending = ({ state }: OwnRequest): boolean => state === 'waiting' || state === 'ready';
 
@@ -100,5 +110,6 @@ function describePending(request: OwnRequest, due: string): Omit<RequestWords, '
 
 export function describeRequest(request: OwnRequest): RequestWords {
   const { way, state, due = '' } = request;
+  if (state === 'delivered' && isForPaper(way)) return { title: TITLES[way], ...PAPER_ISSUED };
   return { title: TITLES[way], ...(state === 'waiting' || state === 'ready' ? describePending(request, due) : ENDS[state]) };
 }

@@ -49,7 +49,7 @@ export function listSteps(way: Way, place: Said, end: Said): Said[] {
       ];
     case 'post':
       return [
-        said('工作人员打电话，核对身份证和房产证，再把选票寄给您。', 'The staff call, check your ID card and title deed, and post you a ballot.'),
+        said('工作人员打电话，用视频看身份证和房产证，再把选票寄给您。', 'The staff call, see your ID card and title deed by video, and post you a ballot.'),
         said(
           `您填好，在信封上签名，寄回${place.zh}。${end.zh} 前寄到才算。`,
           `You fill it in, sign the envelope and post it to ${place.en}. It must arrive by ${end.en}.`,

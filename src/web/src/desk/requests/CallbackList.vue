@@ -15,8 +15,8 @@ const { community, poll, request } = defineProps<{ community: string; poll: stri
 const T = {
   show: said('看电话', 'Show the number'),
   check: said(
-    '电话谁都能填。请先打名册上的号码；打不通，再打这个，用视频看身份证和房产证。',
-    'Anybody can leave a number. Call the one on the roll first; if that fails, call this one and see ID card and title deed by video.',
+    '电话谁都能填，要由组长先核对：打名册上的号码；打不通，再打这个，用视频看身份证和房产证。其他人请等组长核对好再办。',
+    'Anybody can leave a number, so the chair checks first: on the roll’s number, or else on this one, seeing ID card and title deed by video. Others wait for that.',
   ),
 };
 const STEPS: Readonly<Partial<Record<Callback['way'], Said>>> = {

@@ -20,7 +20,10 @@ const { community, poll, request, isTeller, seesStaff } = defineProps<{
 const T = {
   asked: said('业主申请：', 'The owner '),
   slip: said('补好、打印以后，交给这一栋的楼栋长送上门。', 'Once the new slip is printed, give it to the building’s canvasser, who brings it.'),
-  issue: said('不用补通知单。请在下面点“给一张纸质选票”。', 'No new slip is needed. Give a paper ballot below.'),
+  issue: said(
+    '不用补通知单。纸质选票在下面发，一户一张；点了就记为已交给业主，请马上送去或寄出。',
+    'No new slip is needed. Give one paper ballot below. It is recorded as handed over, so bring or post it at once.',
+  ),
   onlyTellers: said(
     '不用补通知单。纸质选票只有计票人能发：请计票人登录，在“业主申请”里点这一户的“去办理”。',
     'No new slip is needed. Only tellers give out paper ballots: ask one to sign in and open this flat from the owners’ requests.',

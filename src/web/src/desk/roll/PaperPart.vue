@@ -19,7 +19,7 @@ const issue = (): Promise<void> =>
     const body = { voters: [{ number }], handed: true, boxes: true };
     const issued = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/papers/issue', { params: { path, header: key(body) }, body }));
     const serial = issued.papers[0]?.serial ?? '';
-    tell(said(`请把编号 ${serial} 的信封和选票交给业主`, `Give the owner the envelope ${serial} and a ballot`));
+    tell(said(`请把编号 ${serial} 的信封和选票交给或寄给业主`, `Give or post the owner the envelope ${serial} and a ballot`));
     emit('changed');
   });
 const handOver = ({ serial }: Schema<'PaperListed'>): Promise<void> =>

@@ -2,7 +2,7 @@
 /** Adds to an owner's issue or objection, or withdraws the objection. */
 import { reactive } from 'vue';
 import { said } from '../../audit/said.ts';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import type { Schema } from '../../base/asked.ts';
 import { keepDraft } from '../../base/draft.ts';
 import { useForm } from '../../base/form.ts';
@@ -24,21 +24,23 @@ const { community, poll, number, withdraws } = defineProps<{
   /** The owner's name. */
   name: string;
 }>();
-const [route, link] = poll
-  ? [`polls/${poll}/objections/${number}`, `#/issues/poll/${poll}/${number}`]
-  : [`communities/${community}/issues/${number}`, `#/issues/${number}`];
+const link = poll ? `#/issues/poll/${poll}/${number}` : `#/issues/${number}`;
 const goBack = (): void => location.replace(link);
 useHead(() => ({ title: formatIssueNumber(Number(number)), back: goBack }));
 
 const fields = reactive({ text: '' });
-const clearDraft = keepDraft(`addition.${route}`, fields);
+const clearDraft = keepDraft(`addition.${poll ?? community}.${number}`, fields);
 const { withPass } = useSession(community);
 const { sending, problem, wrong, key, send } = useForm();
 
 const submit = (): Promise<void> =>
   send(async () => {
     const body: Schema<'NewAddition'> = { text: fields.text.trim(), withdraws };
-    await withPass(({ headers }) => json(`${route}/additions`, { body, headers: { ...headers, ...key(body) } }));
+    await withPass(async ({ headers }) => {
+      const options = { body, headers: { ...headers, ...key(body) } };
+      if (poll) await fetchJson(`polls/${poll}/objections/${number}/additions`, options);
+      else await fetchJson(`communities/${community}/issues/${number}/additions`, options);
+    });
     clearDraft();
     goBack();
   });

@@ -51,7 +51,7 @@ function submit(): void {
     <FormProblem :problem="form.problem.value" />
     <div class="foot" :class="{ two: isChange }">
       <p v-if="complaint" class="panel bad" role="alert">{{ say(complaint) }}</p>
-      <p v-else-if="isResumed" class="reminder small is-warn centre" role="status"><b>{{ say(T.notSentYet) }}</b></p>
+      <p v-else-if="isResumed" class="reminder small is-warn centre" role="alert"><b>{{ say(T.notSentYet) }}</b></p>
       <button v-if="isChange" type="button" class="button" @click="emit('cancel')">{{ say(T.cancel) }}</button>
       <button type="submit" class="button main" :disabled="form.sending.value">{{ say(name ? nameSending(list.purpose, name) : T.toIdentity) }}</button>
     </div>

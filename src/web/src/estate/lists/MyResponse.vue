@@ -91,7 +91,8 @@ function stopEditing(): void {
 const saveResponse = (content: object): Promise<void> =>
   form.send(async () => {
     // A retry sends the same id, so the service stores the response only once.
-    myResponse.value = await request({ ...content, id: form.key(content)['Idempotency-Key'] });
+    const share = myResponse.value?.share;
+    myResponse.value = { ...(await request({ ...content, id: form.key(content)['Idempotency-Key'] })), ...(share !== undefined && { share }) };
     stopEditing();
   });
 

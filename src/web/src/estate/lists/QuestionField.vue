@@ -25,7 +25,8 @@ const ticked = computed({ get: () => toOptions(choice.value), set: (options) => 
 
 <template>
   <fieldset class="field">
-    <legend :class="{ unseen: isLabelHidden }">{{ label }}{{ question.multiple ? say(T.several) : ''
+    <legend :class="{ unseen: isLabelHidden }"
+      >{{ label }}{{ question.multiple ? say(T.several) : ''
       }}<span v-if="question.options.length > 3" class="hint keep">{{ ' ' }}{{ say(countOptions(question.options.length)) }}</span></legend
     >
     <label

@@ -2,7 +2,10 @@ import { said, type Said } from '../../audit/said.ts';
 
 export const T = {
   receipt: said('回执', 'Receipt'),
-  why: said('请存好这张回执。以后记录如果被改，凭它就查得出来。图上的“小区印记”不用记，核对时才用。', 'Keep this receipt. If your entry is ever changed, it shows that. Its fingerprint is only needed for a check.'),
+  why: said(
+    '请存好这张回执。以后记录如果被改，凭它就查得出来。图上的“小区印记”不用记，核对时才用。',
+    'Keep this receipt. If your entry is ever changed, it shows that. Its fingerprint is only needed for a check.',
+  ),
   hold: said('微信里存不下来的，按住图片，选“保存图片”。', 'If it is not saved, as in WeChat, hold the picture and choose “save”.'),
   save: said('保存回执图片', 'Save the receipt'),
   check: said('核对这张回执', 'Check this receipt'),

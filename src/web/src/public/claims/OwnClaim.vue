@@ -25,6 +25,8 @@ const { kept } = defineProps<{
   kept: Kept;
   /** Where a code finds it again. Without it, the reader knows the way. */
   findLink?: string | undefined;
+  /** Where a code to its phone is asked for, if it was opened in 我家. An owner's pass erases nothing. */
+  eraseLink?: string | undefined;
 }>();
 defineEmits<{ again: [] }>();
 const headers = withSecret(kept);
@@ -80,12 +82,13 @@ const withdraw = (): Promise<void> =>
         <ul v-if="value.files.length > 0" class="cards">
           <li v-for="(file, index) in value.files" :key="file.id">
             {{ say(file.media === 'application/pdf' ? W.paper : W.photo) }} {{ index + 1 }} · {{ size(file.bytes) }}
-            <button type="button" class="button" :disabled="sending" @click="remove(file.id)">{{ say(W.remove) }} {{ index + 1 }}</button>
+            <button v-if="!eraseLink" type="button" class="button" :disabled="sending" @click="remove(file.id)">{{ say(W.remove) }} {{ index + 1 }}</button>
           </li>
         </ul>
         <PhotoPick v-if="value.files.length < 6" camera="environment" papers :busy="sending" @picked="add" />
         <FormProblem :problem="problem" />
-        <button v-if="!sure" type="button" class="quiet" @click="sure = true">{{ say(W.withdraw) }}</button>
+        <p v-if="eraseLink" class="claim-links small"><a :href="eraseLink">{{ say(W.toErase) }}</a></p>
+        <button v-else-if="!sure" type="button" class="quiet" @click="sure = true">{{ say(W.withdraw) }}</button>
         <button v-else type="button" class="button danger" :disabled="sending" @click="withdraw">{{ say(W.withdrawSure) }}</button>
       </section>
       <p v-if="findLink && value.state === 'open'" class="small">{{ say(W.later) }}</p>

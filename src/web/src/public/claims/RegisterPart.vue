@@ -30,6 +30,7 @@ const kept = useKept(isCorrection ? 'correction' : part, subpath);
 const isFinding = subpath === 'find' || wantedNumber !== undefined;
 /** A pass opens it, so the tab does not keep it. */
 const found = ref<Kept>();
+const isOpenedByOwner = ref(false);
 const isWaiting = ref(wantedNumber !== undefined);
 const opened = computed(() => (isFinding ? found.value : kept.value));
 
@@ -38,7 +39,7 @@ if (wantedNumber) {
     .findOwner()
     .then((owner) => {
       found.value = owner && { number: wantedNumber, secret: owner.pass };
-      isWaiting.value = false;
+      [isOpenedByOwner.value, isWaiting.value] = [owner !== undefined, false];
     });
 }
 
@@ -51,7 +52,14 @@ useHead(() => ({ title: W.title }));
 </script>
 
 <template>
-  <OwnClaim v-if="opened" :key="opened.number" :kept="opened" :find-link="isFinding ? undefined : linkTo(part, 'find')" @again="startAnew" />
+  <OwnClaim
+    v-if="opened"
+    :key="opened.number"
+    :kept="opened"
+    :find-link="isFinding ? undefined : linkTo(part, 'find')"
+    :erase-link="isOpenedByOwner ? linkTo(part, 'find') : undefined"
+    @again="startAnew"
+  />
   <p v-else-if="isWaiting" role="status">{{ say(SHARED.waiting) }}</p>
   <FindClaims v-else-if="isFinding" :community="community" @found="found = $event" />
   <template v-else>

@@ -208,7 +208,7 @@ pub(super) fn build_objections_report(ctx: &mut Context<'_>, source: &SheetConte
             summary,
             decision,
             answer,
-            Cell::from_option(objection.answered_at, Cell::Time),
+            Cell::from_option(objection.answered_at.filter(|_| objection.decision.is_some()), Cell::Time),
         ]
     });
     report.add_table(&["编号", "提出时间", "内容", "结论", "答复", "答复时间"], rows.collect());
