@@ -17883,7 +17883,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The claim's secret, a pass for its phone, or its owner's pass
+        description: The claim's secret, or a pass for its phone
         required: true
         schema:
           type: string
@@ -17974,7 +17974,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The claim's secret, a pass for its phone, or its owner's pass
+        description: The claim's secret, or a pass for its phone
         required: true
         schema:
           type: string

@@ -30637,7 +30637,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The claim's secret, a pass for its phone, or its owner's pass */
+                /** @description The claim's secret, or a pass for its phone */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -30714,7 +30714,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The claim's secret, a pass for its phone, or its owner's pass */
+                /** @description The claim's secret, or a pass for its phone */
                 "Yepiao-Secret": string;
             };
             path: {

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** The paper ballots of a voter, for tellers of the poll. */
+import { computed, ref } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -13,12 +14,21 @@ const { community, poll, number, papers } = defineProps<{ community: string; pol
 const emit = defineEmits<{ changed: [] }>();
 const path = { community, poll };
 
+const T = {
+  replace: said('选票丢了或没寄到，补发一张', 'Lost or not arrived: give another'),
+  replaceWarning: said('补发以后，原来那张再交回来也作废。请先向业主核实。', 'The earlier one will be void if it comes back. Ask the owner first.'),
+  confirmReplace: said('确定补发', 'Give another'),
+};
+const mayReplace = computed(() => papers.every(({ state }) => state === 'issued' || state === 'handed_over'));
+const isReplacing = ref(false);
+
 const { sending, problem, key, send } = useForm();
 const issue = (): Promise<void> =>
   send(async () => {
-    const body = { voters: [{ number }], handed: true, boxes: true };
+    const body = { voters: [{ number }], handed: true, boxes: true, again: papers.length > 0 };
     const issued = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/papers/issue', { params: { path, header: key(body) }, body }));
     const serial = issued.papers[0]?.serial ?? '';
+    isReplacing.value = false;
     tell(said(`请把编号 ${serial} 的信封和选票交给或寄给业主`, `Give or post the owner the envelope ${serial} and a ballot`));
     emit('changed');
   });
@@ -42,4 +52,9 @@ const handOver = ({ serial }: Schema<'PaperListed'>): Promise<void> =>
       <button v-if="own.state === 'issued'" type="button" class="small-button" :disabled="sending" @click="handOver(own)">{{ say(F.handOver) }}</button>
     </li>
   </ul>
+  <template v-if="papers.length > 0 && mayReplace">
+    <p v-if="isReplacing" class="panel warn" role="alert">{{ say(T.replaceWarning) }}</p>
+    <button v-if="isReplacing" type="button" class="button main" :disabled="sending" @click="issue">{{ say(T.confirmReplace) }}</button>
+    <button v-else type="button" class="button" @click="isReplacing = true">{{ say(T.replace) }}</button>
+  </template>
 </template>
