@@ -10,13 +10,12 @@ const SOURCES = fileURLToPath(new URL('../src/', import.meta.url));
 const LOOKUPS = [
   'public/check/CheckScreen.vue',
   'public/log/LogScreen.vue',
-  'public/parts/FindKept.vue',
   'public/roll/VoterList.vue',
   'vote/parts/FactorScreen.vue',
 ];
 
 it('each form that takes an owner’s data links to the privacy notice', () => {
-  const names = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' }).filter((name) => /^(?:public|vote)\/.*\.vue$/.test(name));
+  const names = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' }).filter((name) => /^(?:base|public|vote)\/.*\.vue$/.test(name));
   const withoutLink = names.filter((name) => {
     const source = readFileSync(join(SOURCES, name), 'utf8');
     return source.includes('<form') && !source.includes('<PrivacyNote');
