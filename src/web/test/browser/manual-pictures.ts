@@ -56,6 +56,8 @@ async function keep(page: Page, name: `${Kind}-${string}`, text: string | RegExp
   const trial = page.locator('.demo-bar, .demo-sms, .banner, .panel:has-text("演示：不用真的等")');
   const showTrial = (display: string): Promise<void> => trial.evaluateAll((parts, to) => parts.forEach(({ style }) => (style.display = to)), display);
   await showTrial('none');
+  // The desk's head keeps room for the demo's bar.
+  await page.evaluate(() => document.body.style.setProperty('--top', '0px'));
   await page.mouse.move(0, 0);
   // Parts of a screen load one after the other, and meters grow.
   await page.waitForTimeout(1500);
@@ -94,7 +96,7 @@ it('takes pictures of what is over in the demo: the import, and a trustee’s be
   await keep(await open('laptop', links[0]?.link), 'laptop-trustee', '请您答应三件事');
 });
 
-it('takes a picture of the operator’s checks', async ({ onTestFinished }) => {
+it('takes pictures of the operator’s checks', async ({ onTestFinished }) => {
   const program = await Program.start();
   onTestFinished(() => program.stop());
   const { page } = await sitDown(browser, program, await program.operator());
@@ -159,6 +161,7 @@ it(
     await chair.getByRole('button', { name: '请大家开票计票' }).waitFor();
     await keepScreen(await signIn('laptop', /^计票人/), `p/${poll}/count`, 'count', '开箱记录');
     await press(chair, '请大家开票计票');
+    chair.setDefaultTimeout(TO_MAKE);
     await keep(chair, 'laptop-result', /^表决有效/);
     await keepScreen(chair, `p/${poll}/filing`, 'filing', '街道怎么说');
     await keep(await open('laptop', `/verify?poll=${poll}`), 'laptop-verify', '全部检查通过');

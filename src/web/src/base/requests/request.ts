@@ -54,8 +54,8 @@ const PAPER_ISSUED: Omit<RequestWords, 'title'> = {
   tag: said('已发出', 'Issued'),
   tone: 'good',
   line: said(
-    '纸质选票已经发出，要在截止前交回。没有收到的话，请打电话问。',
-    'The paper ballot is issued, and has to be back before the end. If it does not come, call.',
+    '纸质选票已经发出，要在截止前交回；补发过的，只有最新的一张算数。没有收到，请打电话问。',
+    'The paper ballot is issued, and has to be back before the end. If it was replaced, only the newest counts. If it does not come, call.',
   ),
 };
 

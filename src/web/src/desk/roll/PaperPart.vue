@@ -17,9 +17,13 @@ const path = { community, poll };
 const T = {
   replace: said('选票丢了或没寄到，补发一张', 'Lost or not arrived: give another'),
   replaceWarning: said('补发以后，原来那张再交回来也作废。请先向业主核实。', 'The earlier one will be void if it comes back. Ask the owner first.'),
+  replaced: said('已经补发，这一张交回来也作废', 'Replaced: void if it comes back'),
   confirmReplace: said('确定补发', 'Give another'),
 };
-const mayReplace = computed(() => papers.every(({ state }) => state === 'issued' || state === 'handed_over'));
+const isOutstanding = ({ state }: Schema<'PaperListed'>): boolean => state === 'issued' || state === 'handed_over';
+/** Only the newest paper counts, which is the last one. */
+const isReplaced = (paper: Schema<'PaperListed'>): boolean => isOutstanding(paper) && paper !== papers[papers.length - 1];
+const mayReplace = computed(() => papers.slice(-1).some(isOutstanding));
 const isReplacing = ref(false);
 
 const { sending, problem, key, send } = useForm();
@@ -48,11 +52,13 @@ const handOver = ({ serial }: Schema<'PaperListed'>): Promise<void> =>
   </template>
   <ul v-else class="lines">
     <li v-for="own in papers" :key="own.serial">
-      {{ say(PAPERS[own.state] ?? F.paper) }} <small>{{ say(F.serial) }} {{ own.serial }}</small>
-      <button v-if="own.state === 'issued'" type="button" class="small-button" :disabled="sending" @click="handOver(own)">{{ say(F.handOver) }}</button>
+      {{ say(isReplaced(own) ? T.replaced : (PAPERS[own.state] ?? F.paper)) }} <small>{{ say(F.serial) }} {{ own.serial }}</small>
+      <button v-if="own.state === 'issued' && !isReplaced(own)" type="button" class="small-button" :disabled="sending" @click="handOver(own)">{{
+        say(F.handOver)
+      }}</button>
     </li>
   </ul>
-  <template v-if="papers.length > 0 && mayReplace">
+  <template v-if="mayReplace">
     <p v-if="isReplacing" class="panel warn" role="alert">{{ say(T.replaceWarning) }}</p>
     <button v-if="isReplacing" type="button" class="button main" :disabled="sending" @click="issue">{{ say(T.confirmReplace) }}</button>
     <button v-else type="button" class="button" @click="isReplacing = true">{{ say(T.replace) }}</button>
