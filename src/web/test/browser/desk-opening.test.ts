@@ -5,6 +5,7 @@ import { openTab, sitDown, type Clerk } from './desk.ts';
 import { Program } from './program.ts';
 import { axeViolations, launch, shoot } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
+import { appointTellers } from './tellers.ts';
 
 let browser: Browser;
 let program: Program;
@@ -87,6 +88,18 @@ it('lists an owner’s request for a new slip, until it is closed', async () => 
   await request.getByRole('button', { name: '不用再办' }).click();
   await request.getByRole('button', { name: '确定结束' }).click();
   await page.getByText('没有等着办的申请').waitFor();
+  expect(complaints).toEqual([]);
+  await close();
+});
+
+it('lets a teller replace a paper ballot that never arrived', async () => {
+  const [teller] = await appointTellers(stage);
+  await teller.ok('POST', `${stage.path}/papers`, { body: { count: 2 } });
+  const { page, complaints, close } = await sitDown(browser, program, teller, `/c/${stage.community}/roll/3-2-101`);
+  for (const name of ['给一张纸质选票', '选票丢了或没寄到，补发一张', '确定补发']) await page.getByRole('button', { name }).click();
+  const papers = page.getByRole('listitem').filter({ hasText: /编号 \w{4}-\w{4}/ });
+  await papers.filter({ hasText: '这一张交回来也作废' }).waitFor();
+  expect(await papers.last().innerText()).toContain('已经交给业主');
   expect(complaints).toEqual([]);
   await close();
 });

@@ -88,7 +88,14 @@ it('今天 lists the tasks of every draft, and offers nothing that cannot be use
   const rows = await page.locator('.tasks > li').allInnerTexts();
   expect(titles.filter((title) => !rows.some((row) => row.includes(title)))).toEqual([]);
   const badges = await page.locator('.menu .badge').allTextContents();
-  expect(badges.reduce((sum, badge) => sum + parseInt(badge), 0)).toBe(rows.length);
+  // 今天 has no badge, so the steps that are taken on a poll's 进度 are counted only above the list.
+  const links = await page.locator('.tasks > li').evaluateAll((all) => all.map((row) => row.querySelector('a')?.hash ?? ''));
+  const elsewhere = links.filter((link) => !/\/p\/[^/]+$/.test(link));
+  expect(
+    badges.reduce((sum, badge) => sum + parseInt(badge), 0),
+    links.join(' '),
+  ).toBe(elsewhere.length);
+  await page.getByText(`${rows.length} 件，急的在前`).waitFor();
   // There is no committee that could meet, and the first poll is not filed.
   expect(await page.locator('.page-actions a').allInnerTexts()).toEqual(['发公告', '问问业主']);
   await inspect(page, 'today-drafts');

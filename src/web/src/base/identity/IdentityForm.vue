@@ -61,7 +61,6 @@ const T = {
   sendCode: said('发验证码', 'Send the code'),
   enterCode: said('请填短信验证码', 'Enter the code from the SMS'),
   change: said('修改', 'Change'),
-  changeInFull: said('修改刚才填的内容', 'Change what you entered'),
   onlyIfOnRoll: said('房号、姓名没写错，才发到您登记过的手机', 'If flat and name are right, an SMS goes to your registered number'),
   next: said('下一步', 'Next'),
 };
@@ -130,7 +129,7 @@ async function submitCode(): Promise<void> {
       <b class="grow"
         ><template v-if="!isPhoneOnly">{{ say(room(unit)) }}&emsp;<span lang="zh-CN">{{ claim.name }}</span></template> {{ phone }}</b
       >
-      <button type="button" class="quiet" :aria-label="say(T.changeInFull)" @click="goBack">{{ say(T.change) }}</button>
+      <button type="button" class="quiet" @click="goBack">{{ say(T.change) }}</button>
     </p>
     <p v-if="phone === undefined" class="small soft">{{ say(T.onlyIfOnRoll) }}</p>
     <CodeField v-model="code" :sent-at="fields.sentAt" :wrong="wrong['code']" @again="send(sendAnotherCode)" />
