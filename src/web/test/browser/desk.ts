@@ -1,5 +1,5 @@
 /** Somebody of the staff at the desk, in a real browser, on top of the real program. */
-import type { Browser, BrowserContext, Page } from 'playwright-core';
+import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { ENTRIES } from '../../src/desk/frame/menu.ts';
 import { SCREENS } from '../../src/desk/screens.ts';
@@ -44,12 +44,18 @@ export async function sitDown(browser: Browser, program: Program, person: Person
 /** A poll without an election has this entry under a shorter name. */
 const eitherName = (entry: string): string => entry.replace('事项与候选人', '(?:$&|表决事项)');
 
+/** The screen of before stays until the new one's code has arrived, and may have the same buttons. */
+async function follow(link: Locator): Promise<void> {
+  await link.click();
+  await link.and(link.page().locator('[aria-current]')).waitFor({ state: 'attached' });
+}
+
 /** Opens an entry of the menu, and one of its tabs. */
 export async function goTo(page: Page, entry: string, tab?: string): Promise<void> {
   const named = (name: string): { name: RegExp } => ({ name: new RegExp(`^${eitherName(name)}(?: ?\\d+ ?件待办)?$`) });
   const link = page.locator('.menu').getByRole('link', named(entry));
-  if (!tab || (await link.getAttribute('aria-current')) === null) await link.click();
-  if (tab) await page.getByRole('navigation', { name: entry, exact: true }).getByRole('link', named(tab)).click();
+  if (!tab || (await link.getAttribute('aria-current')) === null) await follow(link);
+  if (tab) await follow(page.getByRole('navigation', { name: entry, exact: true }).getByRole('link', named(tab)));
 }
 
 /** Opens a tab by way of the entry that has it. */
