@@ -17,6 +17,27 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
+/** 复制图片 puts the picture that is shown on the clipboard, and says what to do where the browser refuses. */
+async function copyGroupPicture(page: Page): Promise<void> {
+  const button = page.getByRole('button', { name: '复制图片' });
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await button.click();
+  await page.getByRole('status').filter({ hasText: '图片已复制' }).waitFor();
+  const copied = await page.evaluate(async () => {
+    const [item] = await navigator.clipboard.read();
+    const picture = item && (await createImageBitmap(await item.getType('image/png')));
+    return [picture?.width, picture?.height];
+  });
+  const shown = page.getByRole('img', { name: '发到业主群的图片' });
+  expect(copied).toEqual(await shown.evaluate((own: HTMLImageElement) => [own.naturalWidth, own.naturalHeight]));
+
+  // A page that is not served by HTTPS has no clipboard.
+  await page.evaluate(() => void Object.defineProperty(navigator, 'clipboard', { value: undefined, configurable: true }));
+  await button.click();
+  await page.getByRole('status').filter({ hasText: '请点“保存图片”' }).waitFor();
+  await page.evaluate(() => Reflect.deleteProperty(navigator, 'clipboard'));
+}
+
 async function inspectPhone(page: Page, name: string): Promise<void> {
   await shoot(page, `issues-${name}`);
   expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBeLessThanOrEqual(390);
@@ -118,6 +139,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await chair.page.getByRole('img', { name: '发到业主群的图片' }).waitFor();
   const survey = (await chair.page.getByLabel('发到业主群的话').inputValue()).split('/').pop() ?? '';
   await inspect(chair.page, 'group-post-list');
+  await copyGroupPicture(chair.page);
   await goTo(chair.page, '小区事务', '公告栏');
   await chair.page.getByRole('button', { name: '发到业主群' }).click();
   expect(await dialog.getByLabel('发到业主群的话').inputValue()).toMatch(new RegExp(`^【湖光示范小区】小区主页\n.*\n.*${estate.page}$`));
