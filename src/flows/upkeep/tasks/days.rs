@@ -27,8 +27,8 @@ fn count_english_days(count: u64) -> String {
 
 pub(super) fn describe_due(due: Date, today: Date) -> Text<String> {
     match count_days(today, due) {
-        0 => ["今天", "today"].map(str::to_owned),
-        1 => ["明天", "tomorrow"].map(str::to_owned),
+        0 => ["今天到期", "due today"].map(str::to_owned),
+        1 => ["明天到期", "due tomorrow"].map(str::to_owned),
         2.. => fill_day(["{}前", "by {}"], due, today),
         left => [format!("已逾期 {} 天", left.unsigned_abs()), format!("{} overdue", count_english_days(left.unsigned_abs()))],
     }

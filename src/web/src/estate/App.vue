@@ -21,7 +21,7 @@ import { toComponent } from './lazy.ts';
 import { SCREENS } from './registry.ts';
 import { W } from './words.ts';
 
-const estateQuery = ask(() => fetchJson(`communities/${encodeURIComponent(estateId)}`));
+const estateQuery = ask(() => fetchJson(`communities/${encodeURIComponent(estateId)}`, { fresh: true }));
 const content = useTemplateRef<HTMLElement>('content');
 const screen = computed(() => new Map(Object.entries(SCREENS)).get(place.value.part));
 const tab = computed(() => (place.value.more ? undefined : TABS.find((name) => name === place.value.part)));

@@ -96,6 +96,7 @@ keepFresh();
       <template v-else>
         <p v-if="poll && !head" class="where small" lang="zh-CN">{{ titleOf(poll) }}</p>
         <h1 v-if="!head" tabindex="-1">{{ title }}</h1>
+        <p v-if="poll?.state === 'cancelled'" class="panel bad cancelled"><b>{{ say(W.cancelled) }}</b></p>
         <component :is="SCREENS[part]" v-if="poll && part && shown" :key="`${part}/${place.more}`" :poll="poll" v-bind="reading.includes(part) ? { more: place.more } : {}" />
         <template v-else-if="poll">
           <p class="card">{{ say(W.noPartNext) }}</p>

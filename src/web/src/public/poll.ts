@@ -22,7 +22,7 @@ export const address = (rest: string): string => `/api/v1/public/${path(rest)}`;
 
 export async function load(): Promise<void> {
   try {
-    const told = await json<Poll>(`polls/${encodeURIComponent(pollId)}`);
+    const told = await json<Poll>(`polls/${encodeURIComponent(pollId)}`, { fresh: true });
     poll.value = told.state === 'cancelled' ? { ...told, opened: await wasOpened() } : told;
     problem.value = undefined;
   } catch (reason) {

@@ -17,7 +17,7 @@ const NOTHING: Spoil = () => undefined;
 
 async function waitForPart(page: Page): Promise<void> {
   // The titles stand there before the part has loaded.
-  const isThere = () => ['main h1', 'main > :not(h1, .where)'].every((own) => document.querySelector(own)) && !/正在读取|Loading…/.test(document.body.innerText);
+  const isThere = () => ['main h1', 'main > :not(h1, .where, .cancelled)'].every((own) => document.querySelector(own)) && !/正在读取|Loading…/.test(document.body.innerText);
   await expect.poll(() => page.evaluate(isThere)).toBe(true);
 }
 

@@ -124,7 +124,7 @@ export class Story {
     if (name !== '公布结果') expect(await inSight(dialog.locator('.note.warn, .paper .title, .button.main')), name).toBe(3);
     const text = await dialog.innerText();
     await this.confirms(page, name);
-    await page.getByText(`已完成：${name}`).waitFor();
+    await page.getByText(name === '发布会议公告' ? '已经定下投票的时间' : `已完成：${name}`).waitFor();
     return text;
   }
 

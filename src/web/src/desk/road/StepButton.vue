@@ -21,7 +21,7 @@ const isOpen = ref(false);
 
 function finish(): void {
   isOpen.value = false;
-  tell(labelled(T.done, name.value));
+  tell(next.value?.action === 'announce' ? T.announced : labelled(T.done, name.value));
   emit('done');
 }
 </script>

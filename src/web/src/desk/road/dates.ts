@@ -88,7 +88,7 @@ const PLANNED: Readonly<Record<string, { from?: Names; until?: Names; span?: Spa
   open: { from: [said('投票开始', 'Voting begins'), said('投票', 'opens')], until: [said('投票截止', 'Voting ends'), said('截止', 'closes')], span: 'voting' },
   published: { from: [said('公布结果', 'Publish the result'), said('结果', 'result')], span: 'posted' },
   final: { from: [said('结果生效', 'The result is final'), said('生效', 'final')] },
-  filed: { until: [said('最晚这天备案', 'Last day to file'), FILE] },
+  filed: { until: [said('最晚这天备案，不用等结果生效', 'Last day to file, even if the result is not final'), FILE] },
 };
 
 /** The days of a plan that the poll's own periods do not tell. Without a road, no stage is reached. */

@@ -1,14 +1,18 @@
 <script setup lang="ts">
 /** Lists the board's items. Each links to its entry, or to a poll's notice. */
 import { ChevronRight } from 'lucide';
+import { said } from '../../audit/said.ts';
 import { ABOVE_VOTE, CORRECTED, KINDS, nameItem, pollNoticeUrl, tagResult, TAKEN_DOWN, TYPED_RESULT, type BoardItem } from '../../base/board.ts';
 import { day } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import RelayedTag from '../../base/parts/RelayedTag.vue';
 import { linkTo } from '../../public/place.ts';
+import type { Estate } from '../estate.ts';
 
-defineProps<{ lines: readonly BoardItem[] }>();
+const { estate } = defineProps<{ lines: readonly BoardItem[]; estate: Estate }>();
+const CANCELLED = said('表决已取消', 'Vote cancelled');
+const isOfCancelledPoll = ({ poll }: BoardItem): boolean => estate.polls.some(({ id, state }) => id === poll && state === 'cancelled');
 </script>
 
 <template>
@@ -23,6 +27,7 @@ defineProps<{ lines: readonly BoardItem[] }>();
         <span v-if="line.signer" lang="zh-CN">{{ line.signer }}</span>{{ ' ' }}
         <RelayedTag :by="line.relayed_by" />{{ ' ' }}
         <span v-if="line.above_vote" class="tag warn">{{ say(ABOVE_VOTE) }}</span>{{ ' ' }}
+        <span v-if="isOfCancelledPoll(line)" class="tag warn">{{ say(CANCELLED) }}</span>{{ ' ' }}
         <span v-if="line.corrected" class="tag warn">{{ say(CORRECTED) }}</span>
       </span>
     </span>

@@ -41,7 +41,7 @@ const T = {
       </div>
       <MoreRows :key="kind" :page="loadPage">
         <template #default="{ rows }"
-          ><div class="card lines"><BoardLines :lines="rows" /></div></template
+          ><div class="card lines"><BoardLines :lines="rows" :estate="estate" /></div></template
         >
         <template #none><p class="card">{{ say(kind ? T.noneOfKind : T.noEntries) }}</p></template>
       </MoreRows>

@@ -87,7 +87,7 @@ const T = {
       ><h2 id="latest">{{ say(T.latestEntries) }}</h2><a class="quiet" :href="linkTo('board')" aria-describedby="latest">{{ say(W.all) }}</a></div
     >
     <AskedPart v-slot="{ value }" :asked="latestEntries">
-      <BoardLines :lines="value.items" />
+      <BoardLines :lines="value.items" :estate="estate" />
     </AskedPart>
   </section>
   <component :is="toComponent(loadIssues)" :estate="estate" />
