@@ -111,7 +111,7 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
   },
   voted_already: {
     title: said('您已经投过票了', 'You have voted already'),
-    what: said('一户只有一票，家里人投过也算。票已经计入。', 'A household has one ballot, whoever of the family cast it. It counts.'),
+    what: said('一户只有一票，家里人投过也算。票已经计入，选了什么不再显示。', 'A household has one ballot, whoever of the family cast it. It counts; its choices are not shown again.'),
     next: said('如果您家没有人投过，请按“我没投过”，工作人员必须查清并答复您。', 'If nobody of yours has voted, press “I did not vote”: the staff must look into it and answer.'),
     denial: true,
     helper: true,

@@ -73,9 +73,7 @@ export const W = {
   signed: said('您的选票已经加密，还没有投出。这部手机上不再显示选了什么。', 'Your ballot is encrypted and was not cast yet. This phone no longer shows what you chose.'),
   fillInAgain: said('重新填写', 'Fill in another'),
   sealing: said('正在加密', 'Encrypting'),
-  sealed: said('已加密。加密核对码（不用记，检查时才用）：', 'Encrypted. Fingerprint (only needed for a check):'),
   cast: said('投出选票', 'Cast my ballot'),
-  check: said('先检查加密', 'Check the encryption first'),
 
   casting: said('正在加密并投票，请不要关闭', 'Casting your ballot; do not close this page'),
   castingHow: said('您的选择在这部手机上加密后才送出。', 'Your choices are encrypted on this phone before they are sent.'),

@@ -46,8 +46,14 @@ itOn('SQLite', 'from the poster in the stair to a printed report with his own li
   const owner = estate.findOwner('3', '101');
   await proveOwner(page, program, owner);
   await tap(page, `以${owner.name}的名义投出`);
+  // The receipt is text, which grows with 大字. The fingerprint is only on the picture, which shows when it is saved.
+  await page.locator('.line-receipt').getByText('第 1 条').waitFor();
+  expect(await page.innerText('main')).not.toContain('印记');
+  const kept = page.getByRole('img', { name: fingerprint });
+  expect(await kept.count()).toBe(0);
   const saving = page.waitForEvent('download');
   await follow('保存回执图片');
+  await kept.waitFor();
   const picture = { name: '回执.png', mimeType: 'image/png', buffer: readFileSync(await (await saving).path()) };
 
   await follow('核对这张回执');

@@ -143,6 +143,7 @@ describe('three companies', () => {
     await answer(page, '都不同意').click();
     await main(page).click();
     await page.locator('main code').waitFor();
+    await page.getByText('用另一部手机核对（可以不做）').click();
     await page.getByRole('button', { name: '先检查加密' }).click();
     const second = await context.newPage();
     await second.goto(await readCode(page, page.locator('.code')));

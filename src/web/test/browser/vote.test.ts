@@ -6,7 +6,7 @@ import { Election, readReveal, rebuildHash } from '../../src/crypto/index.ts';
 import { hasDemo, startDemo, TO_MAKE, type Demo } from './demo.ts';
 import { inSight } from './sight.ts';
 import { executable, launch, shoot, untranslated } from './site.ts';
-import { castIt, chooseAll, isFitForTheOld, leaksNothing, main, openSlip, readCode, recognise, seeTitle, title } from './voter.ts';
+import { castIt, chooseAll, hearFocus, isFitForTheOld, leaksNothing, main, openSlip, readCode, recognise, seeTitle, title } from './voter.ts';
 
 describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
   let demo: Demo;
@@ -222,12 +222,15 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     await page.locator('button.person').nth(2).click();
     await main(page).click();
     // Votes that would stay unused are asked about.
-    expect(await page.locator('.foot [role=alert]').innerText()).toContain('还可以再选 4 人');
+    await expect.poll(() => hearFocus(page)).toMatch(/^再看看 还可以再选 4 人/);
+    await page.keyboard.press('Enter');
+    await page.locator('button.person:focus').waitFor();
+    await main(page).press('Enter');
     await page.getByRole('button', { name: '就选这些' }).click();
     await page.locator('.step', { hasText: '2' }).waitFor();
     await page.reload();
     await seeTitle(page, /这是您家的选票/);
-    expect(await page.locator('main').innerText()).toContain('您的选择还在');
+    expect(await hearFocus(page)).toBe('这是您家的选票 上次没投完，您的选择还在。');
     await main(page).click();
     await page.locator('.step', { hasText: '第 2 项' }).waitFor();
     await page.getByRole('button', { name: '返回' }).click();
@@ -350,6 +353,8 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     // The other tab learns it when it is loaded again.
     await second.page.reload();
     await seeTitle(second.page, /您已经投过票了/);
+    // An alert is spoken whole, so the letters of the tracker stand outside it.
+    expect(await second.page.locator('main [role=alert]').textContent()).toMatch(/^[^A-Za-z]*票已经计入[^A-Za-z]*$/);
     await isFitForTheOld(second.page, 'vote-voted-already');
     expect(await inSight(second.page.locator('.foot').getByRole('button', { name: '我没投过' }))).toBe(1);
     await second.page.getByRole('button', { name: '我没投过' }).click();
@@ -371,7 +376,12 @@ describe.skipIf(!hasDemo || !executable)("the owner's page", () => {
     const { page } = voter;
     await recognise(demo, voter);
     await chooseAll(voter);
+    // The phone is bound before anything tells it of a check: the fingerprint shows while the fold with the hard words is closed.
     const shown = (await page.locator('main code').innerText()).replace(/\s/g, '');
+    expect(await page.locator('main code').isVisible()).toBe(true);
+    expect(await page.innerText('main')).not.toContain('加密');
+    await page.getByText('用另一部手机核对（可以不做）').click();
+    await isFitForTheOld(page, 'vote-review-check');
     await page.getByRole('button', { name: '先检查加密' }).click();
     await seeTitle(page, /检查加密/);
     await isFitForTheOld(page, 'vote-check');

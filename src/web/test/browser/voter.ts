@@ -46,6 +46,14 @@ export async function openSlip(browser: Browser, link: string, look: Look = {}, 
 export const title = (page: Page): Promise<string> => page.locator('h1').innerText();
 export const main = (page: Page) => page.locator('.button.main');
 
+/** What a screen reader says of the element with the focus: its text, and then its description. */
+export const hearFocus = (page: Page): Promise<string> =>
+  page.evaluate(() => {
+    const focused = document.activeElement;
+    const description = document.getElementById(focused?.getAttribute('aria-describedby') ?? '');
+    return [focused, description].map((own) => own?.textContent ?? '').join(' ');
+  });
+
 export async function seeTitle(page: Page, words: RegExp): Promise<void> {
   await page.locator('h1', { hasText: words }).waitFor({ timeout: 60_000 });
 }

@@ -52,7 +52,7 @@ const WARNINGS: Record<Exclude<Outcome, 'included'>, { verdict: Said; advice: Sa
     ),
   },
   unsigned: {
-    verdict: said('小区印记和您上次来的时候不一样。', 'The estate’s fingerprint is not that of your last visit.'),
+    verdict: said('小区印记（好比公告上盖的章）和您上次来的时候不一样。', 'The estate’s fingerprint is not that of your last visit.'),
     advice: said(
       '以前的公告和回执没法再核对了。请保存上次的防改码（能证明公告栏原样的小文件），告诉居委会。',
       'Earlier notices and receipts can no longer be checked. Save the earlier checkpoint, and tell the residents’ committee.',
@@ -64,6 +64,7 @@ const T = {
   save: said('保存上次的防改码', 'Save the earlier checkpoint'),
   dismiss: said('知道了，不再提醒', 'Do not warn me again'),
   fingerprint: said('小区印记', 'The estate’s fingerprint'),
+  onlyForChecks: said('核对时才用', 'only for a check'),
   compare: said('应当和楼道里那张二维码上印的一样。', 'It should be the one on the poster in your stair.'),
   provedFrom: ({ zh, en }: Said): Said =>
     said(`从 ${zh}起，公告改没改过可以核对：扫纸质公告上的二维码就行。`, `Since ${en}, any change of an entry shows: scan the QR code on a printed notice.`),
@@ -82,7 +83,7 @@ const T = {
     <button type="button" class="button" @click="startAnew(watchQuery.value.head.checkpoint)">{{ say(T.dismiss) }}</button>
   </div>
   <slot />
-  <FoldPart v-if="showsFingerprint && watchQuery.value" :title="say(T.fingerprint)" :icon="Fingerprint">
+  <FoldPart v-if="showsFingerprint && watchQuery.value" :title="say(T.fingerprint)" :hint="say(T.onlyForChecks)" :icon="Fingerprint">
     <code class="digest">{{ watchQuery.value.head.fingerprint }}</code>
     <p class="small soft">{{ say(T.compare) }}</p>
     <p class="small soft">{{ say(T.provedFrom(day(watchQuery.value.head.proved_from))) }}</p>

@@ -1,16 +1,18 @@
 <script setup lang="ts">
-/** An owner's receipts, one at a time, as a picture to keep. With a slot, saving it is the screen's main button, beside the slot's own. */
+/** An owner's receipts, one at a time: as a card whose text grows with 大字, and as a picture to keep. With a slot, saving it is the screen's main button, beside the slot's own. */
 import { computed, ref, useTemplateRef } from 'vue';
-import type { Said } from '../../audit/said.ts';
+import { said, type Said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { moment } from '../../base/figures.ts';
-import { say } from '../../base/lang.ts';
+import { langOf, say } from '../../base/lang.ts';
 import { OWN_LINE_KEY, remember } from '../../base/memory.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import FoldPart from '../../base/parts/FoldPart.vue';
 import { pictureOf } from '../../base/picture.ts';
+import QrCode from '../../base/QrCode.vue';
 import type { Receipt, ReceiptLine } from './receipt.ts';
 import './receipts.css';
-import { nameFingerprint, nameLine, nameReceipt, T } from './words.ts';
+import { nameLine, nameNumber, nameReceipt, T } from './words.ts';
 
 const { receipts, list, title, estateName, kind, isShown, hasEnded } = defineProps<{
   /** At least one. They are checked once, so new ones need another `key`. */
@@ -23,7 +25,7 @@ const { receipts, list, title, estateName, kind, isShown, hasEnded } = definePro
   isShown: (line: ReceiptLine) => boolean;
   /** After the end, an owner comes for the check and its report, so that is the main button. */
   hasEnded?: boolean;
-  /** A line right below the picture. */
+  /** A line right below the card. */
   hint?: Said;
 }>();
 defineSlots<{ default?(): unknown }>();
@@ -41,9 +43,10 @@ const lines = computed((): [string, ...string[]] => {
   if (!chosen.value) return [title];
   const { number, time, fingerprint } = chosen.value;
   const recorded = [nameLine(number), ...(time === undefined ? [] : [moment(time)])].map(say).join(' · ');
-  return [title, say(nameReceipt(estateName, kind)), recorded, say(nameFingerprint(fingerprint))];
+  // The code holds no key, so only these digits tell later which key the page used.
+  return [title, `${estateName} · ${say(nameReceipt(kind))}`, recorded, say(T.fingerprint), fingerprint];
 });
-const picture = computed(() => chosen.value && pictureOf(lines.value, chosen.value.link, say(T.scan)));
+const picture = computed(() => chosen.value && pictureOf(lines.value, chosen.value.link, [T.scanToCheck, T.noName].map(say).join(' · ')));
 const fileName = computed(() => `yepiao-${list.slice(-8)}-${chosen.value?.number ?? 0}.png`);
 
 function handOverLine(): void {
@@ -53,7 +56,12 @@ function handOverLine(): void {
 
 const section = useTemplateRef<HTMLElement>('section');
 /** WeChat's browser saves no files, so the owner has to see the picture and how to hold it. */
-const showPicture = (): void => section.value?.scrollIntoView();
+function showPicture(): void {
+  const fold = section.value?.querySelector('details');
+  if (!fold) return;
+  fold.open = true;
+  fold.scrollIntoView();
+}
 </script>
 
 <template>
@@ -61,11 +69,28 @@ const showPicture = (): void => section.value?.scrollIntoView();
     <h2 class="unseen">{{ say(T.receipt) }}</h2>
     <AskedPart v-slot="{ value }" :asked="checked">
       <p v-if="value.some(({ isSound }) => !isSound)" class="panel bad" role="alert">{{ say(T.unsound) }}</p>
-      <img v-if="picture" class="kept" :src="picture" :alt="lines.join(' ')" />
+      <div v-if="chosen" class="stub">
+        <p class="top">
+          <span class="small"><span lang="zh-CN">{{ estateName }}</span> · {{ say(nameReceipt(kind)) }}</span><br />
+          <b :lang="langOf(said(title, title))">{{ title }}</b>
+        </p>
+        <div class="recorded small">
+          <p><span class="soft">{{ say(T.entry) }}</span> <b>{{ say(nameNumber(chosen.number)) }}</b></p>
+          <p v-if="chosen.time !== undefined"><span class="soft">{{ say(T.time) }}</span> <b>{{ say(moment(chosen.time)) }}</b></p>
+        </div>
+        <div class="scan">
+          <QrCode :text="chosen.link" :label="[nameReceipt(kind), nameLine(chosen.number)].map(say).join(' ')" />
+          <p class="small"><b>{{ say(T.scanToCheck) }}</b><br /><span class="soft">{{ say(T.noName) }}</span></p>
+        </div>
+      </div>
       <p v-if="hint" class="small soft centre">{{ say(hint) }}</p>
-      <p class="small">{{ say(T.why) }} {{ say(picture ? T.hold : T.notDrawn) }}</p>
+      <p class="small">{{ say(T.why) }} {{ picture ? '' : say(T.notDrawn) }}</p>
       <p v-if="hasOutdated" class="small"><b>{{ say(T.renewed) }}</b></p>
-      <a v-if="picture && (hasEnded || !$slots['default'])" class="button" :href="picture" :download="fileName">{{ say(T.save) }}</a>
+      <FoldPart v-if="picture" :title="say(T.picture)">
+        <p class="small">{{ say(T.hold) }}</p>
+        <img class="kept" :src="picture" :alt="lines.join(' ')" />
+      </FoldPart>
+      <a v-if="picture && (hasEnded || !$slots['default'])" class="button" :href="picture" :download="fileName" @click="showPicture">{{ say(T.save) }}</a>
       <p v-if="!(hasEnded && $slots['default'])"><a class="quiet" :href="chosen?.link" @click="handOverLine">{{ say(T.check) }}</a></p>
       <template v-if="value.length > 1">
         <p class="small soft">{{ say(T.choose) }}</p>

@@ -2,14 +2,16 @@ import { said, type Said } from '../../audit/said.ts';
 
 export const T = {
   receipt: said('回执', 'Receipt'),
-  why: said(
-    '请存好这张回执。以后记录如果被改，凭它就查得出来。图上的“小区印记”不用记，核对时才用。',
-    'Keep this receipt. If your entry is ever changed, it shows that. Its fingerprint is only needed for a check.',
-  ),
+  entry: said('记录', 'Entry'),
+  time: said('时间', 'Time'),
+  scanToCheck: said('扫码查记录有没有被改', 'Scan it to see whether the entry was changed'),
+  noName: said('图上不写姓名，也不写选择', 'It shows no name and no choice'),
+  why: said('请存好这张回执。以后记录如果被改，凭它就查得出来。', 'Keep this receipt. If your entry is ever changed, it shows that.'),
+  picture: said('要保存的图片', 'The picture to keep'),
   hold: said('微信里存不下来的，按住图片，选“保存图片”。', 'If it is not saved, as in WeChat, hold the picture and choose “save”.'),
+  fingerprint: said('小区印记（不用记，核对时和楼道海报比对）', 'Fingerprint (for a check: compare it with the poster)'),
   save: said('保存回执图片', 'Save the receipt'),
   check: said('核对这张回执', 'Check this receipt'),
-  scan: said('扫码查有没有被改 · 图上没有姓名和选择', 'Scan it to see whether the entry was changed. It shows no name and no choice.'),
   notDrawn: said('这部手机画不出图片，请点“核对这张回执”，收藏那一页。', 'This phone cannot draw the picture. Check the receipt, and bookmark that page.'),
   unsound: said(
     '这张回执和本页显示的内容对不上。请保存回执图片，给本页截屏，一起交给居委会或街道。',
@@ -23,5 +25,5 @@ export const T = {
 } satisfies Record<string, Said>;
 
 export const nameLine = (number: number): Said => said(`第 ${number} 条记录`, `Entry ${number}`);
-export const nameReceipt = (estate: string, kind: Said): Said => said(`${estate} · ${kind.zh}回执`, `${estate} · ${kind.en}: receipt`);
-export const nameFingerprint = (digits: string): Said => said(`小区印记 ${digits}`, `Fingerprint ${digits}`);
+export const nameNumber = (number: number): Said => said(`第 ${number} 条`, `No. ${number}`);
+export const nameReceipt = (kind: Said): Said => said(`${kind.zh}回执`, `${kind.en}: receipt`);

@@ -16,11 +16,12 @@ const outcomes = ask(async () => {
   const { items } = (await fetchJson(`polls/${poll.id}/result`)).certified;
   const isTied = items.some((item) => item.type === 'committee' && item.readings.by_rule.ties.length > 0);
   const lot = isTied ? await orNone(fetchJson(`polls/${poll.id}/tie-lot`)) : null;
-  return items.map((item) => ({ title: item.title, ...tagOf(outcomeOf(item, lot)) }));
+  return items.map((item) => ({ title: item.title, isUndecided: item.readings.by_rule.verdict === 'no_decision', ...tagOf(outcomeOf(item, lot)) }));
 });
 
 const T = {
   resultNotFinal: said('结果还在公示，没有生效', 'Published, not yet final'),
+  undecided: said('同意的不够，不能实施', 'Too few are in favour to carry it out'),
   resultFinal: said('结果已生效', 'Final'),
 };
 const EVIDENCE_LINKS = [
@@ -38,8 +39,10 @@ const EVIDENCE_LINKS = [
       }}<template v-if="poll.closes"> · {{ say(day(new Date(Date.parse(poll.closes) - 1).toISOString())) }}</template></p
     >
     <AskedPart v-slot="{ value }" :asked="outcomes">
-      <a v-for="({ title, word, tone }, index) in value" :key="index" class="go small" :href="`/p/${poll.id}#/result`">
-        <span class="grow" lang="zh-CN">{{ title }}</span>{{ ' ' }}
+      <a v-for="({ title, isUndecided, word, tone }, index) in value" :key="index" class="go small" :href="`/p/${poll.id}#/result`">
+        <span class="grow"
+          ><span lang="zh-CN">{{ title }}</span><span v-if="isUndecided" class="soft"><br />{{ say(T.undecided) }}</span></span
+        >{{ ' ' }}
         <span class="tag" :class="tone"><AppIcon :icon="tone === 'good' ? Check : Minus" />{{ say(word) }}</span>
       </a>
     </AskedPart>

@@ -5,7 +5,6 @@ import { say } from '../../base/lang.ts';
 import QrCode from '../../base/QrCode.vue';
 import { fingerprint } from '../format.ts';
 import { back, state } from '../voting.ts';
-import { W } from '../words.ts';
 import { T } from './check-words.ts';
 import TitleLine from './TitleLine.vue';
 
@@ -17,7 +16,7 @@ const link = computed(() => `${location.origin}/verify#${state.reveal}`);
   <p class="panel warn">{{ say(T.secret) }}</p>
   <p>{{ say(T.how) }}</p>
   <QrCode v-if="state.reveal" :text="link" :label="say(T.label)" />
-  <p class="panel">{{ say(W.sealed) }}<br /><code>{{ fingerprint(state.hash) }}</code></p>
+  <p class="panel">{{ say(T.fingerprint) }}<br /><code>{{ fingerprint(state.hash) }}</code></p>
   <p>{{ say(T.never) }}</p>
   <div class="foot"><button type="button" class="button main" @click="back()">{{ say(T.back) }}</button></div>
 </template>

@@ -41,7 +41,8 @@ const full = ref(false);
 const wanting = ref(false);
 /** Whether the voter is asked about votes that would stay unused. */
 const asking = ref(false);
-const question = ref<HTMLElement>();
+const people = ref<HTMLElement>();
+const moreButton = ref<HTMLElement>();
 const last = computed(() => state.correcting || state.item + 1 === state.asks.length);
 
 const only = (index: number): void => {
@@ -70,7 +71,13 @@ function go(): void {
   // Whoever comes from the review has read there what is unused.
   asking.value = complete.value && !state.correcting && count.value > 0 && count.value < max.value;
   if (!asking.value) return next();
-  void nextTick(() => question.value?.focus({ preventScroll: true }));
+  void nextTick(() => moreButton.value?.focus({ preventScroll: true }));
+}
+
+function chooseMore(): void {
+  asking.value = false;
+  // The button that has the focus goes away.
+  people.value?.querySelector<HTMLElement>('[aria-pressed=true]')?.focus({ preventScroll: true });
 }
 </script>
 
@@ -87,7 +94,7 @@ function go(): void {
   <CostCard v-if="item?.type === 'matter' && item.amount" :subject="item.subject" :amount="item.amount" :share="findShare(state.session?.shares, ask)" />
   <AnnexList :poll="state.poll?.id ?? ''" :annexes="annexes" />
 
-  <div v-if="ask.kind === 'committee'" class="people" role="group" :aria-label="ask.title">
+  <div v-if="ask.kind === 'committee'" ref="people" class="people" role="group" :aria-label="ask.title">
     <template v-for="(candidate, index) in ask.candidates" :key="`${state.item}-${index}`">
       <CandidateCard
         :candidate="candidate"
@@ -129,9 +136,9 @@ function go(): void {
   </template>
 
   <div v-if="asking" class="foot">
-    <p ref="question" class="note warn" role="alert" tabindex="-1">{{ say(T.unused(max - count)) }}</p>
+    <p id="unused" class="note warn">{{ say(T.unused(max - count)) }}</p>
     <div class="pair">
-      <button type="button" class="button" @click="asking = false">{{ say(T.chooseMore) }}</button>
+      <button ref="moreButton" type="button" class="button" aria-describedby="unused" @click="chooseMore">{{ say(T.chooseMore) }}</button>
       <button type="button" class="button main" @click="next">{{ say(T.thatIsAll) }}</button>
     </div>
   </div>

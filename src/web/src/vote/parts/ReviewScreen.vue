@@ -72,16 +72,22 @@ onBeforeUnmount(() => {
     <p v-if="unused(index) > 0" class="small is-warn last">{{ lang === 'zh' ? `还可以再选 ${unused(index)} 人` : `You may choose ${unused(index)} more` }}</p>
     <button type="button" class="quiet" :aria-describedby="`answer-${index}`" @click="correct(index)">{{ say(W.change) }}<span class="unseen" lang="zh-CN">{{ ' ' }}{{ ask.title }}</span></button>
   </section>
-  <p v-if="!state.signed" class="soft small sealed">{{ say(T.checkHint) }}</p>
-  <p v-if="!state.signed" class="soft small last">
-    <template v-if="ready">{{ say(W.sealed) }}<br /><code>{{ fingerprint(state.hash) }}</code></template>
-    <template v-else><span class="wheel" aria-hidden="true"></span> {{ say(W.sealing) }}</template>
-  </p>
+  <p v-if="!ready" class="soft small sealed"><span class="wheel" aria-hidden="true"></span> {{ say(W.sealing) }}</p>
   <div ref="foot" class="foot">
     <button v-if="below > 0" type="button" class="quiet more" @click="showMore">{{ say(T.moreBelow(below)) }}<AppIcon :icon="ChevronDown" /></button>
     <p class="count centre small">{{ say(rule) }}</p>
     <button type="button" class="button main" :disabled="!ready" @click="castBallot">{{ say(W.cast) }}</button>
   </div>
   <button v-if="state.signed" type="button" class="button" @click="fillInAgain">{{ say(W.fillInAgain) }}</button>
-  <button v-else type="button" class="quiet" :disabled="!ready" @click="check">{{ say(W.check) }}</button>
+  <details v-else-if="ready" class="fold sealed">
+    <!-- The fingerprint shows while the fold is closed: a phone that showed it only to those who open it could cheat all the others. -->
+    <summary>
+      <span class="grow soft small">{{ say(T.secondPhone) }}<br /><code>{{ fingerprint(state.hash) }}</code></span>
+      <AppIcon :icon="ChevronDown" />
+    </summary>
+    <div>
+      <p class="small">{{ say(T.checkHint) }}</p>
+      <button type="button" class="button" @click="check">{{ say(T.check) }}</button>
+    </div>
+  </details>
 </template>

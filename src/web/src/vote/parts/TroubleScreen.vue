@@ -49,13 +49,16 @@ async function retry(): Promise<void> {
 <template>
   <p v-if="state.poll" class="soft small last" lang="zh-CN">{{ titleOf(state.poll) }}</p>
   <TitleLine :key="trouble.code">{{ say(words.title) }}</TitleLine>
-  <div class="panel" :class="{ bad }" role="alert">
-    <p v-if="more">{{ more }}</p>
-    <p v-if="opens > 0 && !isLapsed">{{ say(W.opensAt) }}<span class="time">{{ timeSaid(opens) }}</span></p>
-    <p v-if="denial && state.session?.counts">{{ say(state.session.counts.on_paper ? W.countsOnPaper : W.countsAlready) }}<span class="time">{{ timeSaid(Date.parse(state.session.counts.at)) }}</span></p>
-    <p v-if="hasNoBallot"><b>{{ say(W.noBallot) }}</b></p>
+  <div class="panel" :class="{ bad }">
+    <div role="alert">
+      <p v-if="more">{{ more }}</p>
+      <p v-if="opens > 0 && !isLapsed">{{ say(W.opensAt) }}<span class="time">{{ timeSaid(opens) }}</span></p>
+      <p v-if="denial && state.session?.counts">{{ say(state.session.counts.on_paper ? W.countsOnPaper : W.countsAlready) }}<span class="time">{{ timeSaid(Date.parse(state.session.counts.at)) }}</span></p>
+      <p v-if="hasNoBallot"><b>{{ say(W.noBallot) }}</b></p>
+      <p class="last">{{ say(words.what) }}</p>
+    </div>
+    <!-- An alert is spoken whole, also what is folded away. -->
     <TrackerPart v-if="denial" :tracker="state.session?.counts?.tracker" />
-    <p class="last">{{ say(words.what) }}</p>
   </div>
   <p v-if="hasNoBallot">{{ say(W.noBallotHint) }}</p>
   <p>{{ say(words.next) }}</p>

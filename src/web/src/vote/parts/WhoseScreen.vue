@@ -33,7 +33,7 @@ const isWeChat = /MicroMessenger/.test(navigator.userAgent);
 <template>
   <p class="soft small last" lang="zh-CN">{{ state.poll && titleOf(state.poll) }}</p>
   <div class="row">
-    <TitleLine class="grow">{{ say(W.whose) }}</TitleLine>
+    <TitleLine class="grow" :aria-describedby="state.resumed ? 'resumed' : counts && 'counts'">{{ say(W.whose) }}</TitleLine>
     <button type="button" class="quiet" @click="state.aside = 'leaving'">{{ say(W.leave) }}</button>
   </div>
   <div class="ticket">
@@ -58,12 +58,12 @@ const isWeChat = /MicroMessenger/.test(navigator.userAgent);
   </template>
   <p v-if="state.session?.paper_requested" class="panel good small">{{ say(W.paperRequested) }}</p>
   <LossNote v-if="state.poll && !counts" :poll="state.poll" />
-  <div v-if="counts" class="panel warn" role="status">
-    <p>{{ say(counts.on_paper ? W.countsOnPaper : W.countsAlready) }}<span class="time">{{ timeSaid(Date.parse(counts.at)) }}</span></p>
+  <div v-if="counts" class="panel warn">
+    <p id="counts">{{ say(counts.on_paper ? W.countsOnPaper : W.countsAlready) }}<span class="time">{{ timeSaid(Date.parse(counts.at)) }}</span></p>
     <TrackerPart :tracker="counts.tracker" />
     <p>{{ say(rule) }}</p>
   </div>
-  <p v-if="state.resumed" role="status">{{ say(W.resumed) }}</p>
+  <p v-if="state.resumed" id="resumed">{{ say(W.resumed) }}</p>
   <div class="foot" :class="{ pair: counts }">
     <button v-if="counts" type="button" class="button danger" @click="state.aside = 'denial'">{{ say(W.denial) }}</button>
     <button type="button" class="button main" @click="startBallot">{{ say(state.resumed ? W.goOn : W.begin) }}</button>

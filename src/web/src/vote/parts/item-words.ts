@@ -21,10 +21,12 @@ export const T = {
   thatIsAll: said('就选这些', 'Continue'),
   chosenAll: said('选好了，跳过后面的人', 'Done: skip the other candidates'),
   moreBelow: (count: number) => said(`下面还有 ${String(count)} 项，往下看`, `${String(count)} more below: show`),
+  secondPhone: said('用另一部手机核对（可以不做）', 'Check with a second phone (optional)'),
   checkHint: said(
-    '下面这串字和“先检查加密”都可以不管，是留给想用另一部手机核对的人的。',
-    'You can skip what follows. It is for those who want to check with a second phone.',
+    '上面那串字是这张票的加密核对码。点开这里以前看到的，应当和另一部手机算出的一样。',
+    'The characters above are this ballot’s fingerprint. What you saw before you opened this must be what the second phone works out.',
   ),
+  check: said('先检查加密', 'Check the encryption first'),
   first: said('请先选一项。', 'Please make a choice first.'),
 
   onlyOne: said('只选一个。', 'Choose one.'),
