@@ -19,7 +19,7 @@ use crate::flows::{Context, Error, Refusal, Result};
 use crate::store::Millis;
 use crate::store::owners::claim::{self, Claim, ClaimStatus, Holders};
 
-/// The staff answer a change of number within three days. The page that takes it names the same time.
+/// The staff answer a change of number within three days. The form names the day beforehand, and a browser test compares the two.
 const PHONE_CHANGE_DUE_MS: Millis = 3 * DAY_MS;
 /// The most claims that are listed for one person. A stranger can file any number with somebody's phone.
 const MAX_LISTED: u8 = 50;

@@ -52,12 +52,14 @@ itOn('SQLite', 'an owner goes from a poll to 我家, is remembered, and removes 
     await proveOwner(page, program, { unit: { building: '3', stair: '2', room }, name, phone }, { remember: true });
     await page.getByText('投没投过，这里不显示').waitFor();
     await look(page, 'home');
+    // The page cannot know whether the poll still waits for this owner.
+    expect(await text(page)).toMatch(/小区的投票[^]*去投票[^]*等我办的\s+充电棚建在哪里/);
     await page.getByRole('link', { name: '去回答' }).click();
     await page.getByLabel('北门').check();
     await page.getByRole('button', { name: `以${name}的名义提交` }).click();
     await follow(page, '回我家');
     await page.getByRole('link', { name: /我选了北门.*回执/ }).waitFor();
-    expect(await text(page)).not.toContain('去回答');
+    expect(await text(page)).not.toMatch(/去回答|等我办的|没有要您办的事/);
 
     // Only the cookie is left on the next day.
     await program.wait(86_400);

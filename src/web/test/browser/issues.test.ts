@@ -64,6 +64,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
 
   const owner = await open(browser, program.url + estate.page);
   await owner.page.getByRole('link', { name: '报修、提问题' }).click();
+  await owner.page.getByText('急事请直接找物业').waitFor();
   await owner.page.getByLabel('什么事').fill(`我是${name}，卧室顶上一下雨就滴水。`);
   await owner.page.getByLabel('拍照').setInputFiles({ name: 'leak.png', mimeType: 'image/png', buffer: await owner.page.screenshot() });
   await owner.page.getByLabel('您的姓名').fill(name);
@@ -79,6 +80,10 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await owner.page.getByRole('checkbox', { name: '房号' }).check();
   await inspectPhone(owner.page, 'form');
   await owner.page.getByRole('button', { name: '提交' }).click();
+  // A tenant could not read the words again.
+  await owner.page.getByRole('status').getByText('请现在截屏').waitFor();
+  await owner.page.getByRole('status').getByText('卧室顶上一下雨就滴水').waitFor();
+  await inspectPhone(owner.page, 'received');
   await owner.page.getByRole('link', { name: '看进展' }).click();
   await owner.page.getByText('等待受理').waitFor();
   await owner.page.getByText('2026年3月12日').waitFor();

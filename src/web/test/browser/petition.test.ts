@@ -6,7 +6,7 @@ import { goTo, inspect, open, sitDown, type Clerk } from './desk.ts';
 import { PHONE, tap } from './doors.ts';
 import { itOn, itOnBothEngines } from './engines.ts';
 import { Estate, OWNERS, type Owner } from './estate.ts';
-import { fillFlat, findFlatField, proveOwner } from './identity.ts';
+import { askForCode, fillFlat, findFlatField, proveOwner, readOtherWays } from './identity.ts';
 import { drawSignature } from './lists.ts';
 import { makeOld } from './oldest.ts';
 import type { Person, Program } from './program.ts';
@@ -138,6 +138,11 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await follow(neighbour, '我要签名');
   await neighbour.getByLabel('业主姓名').waitFor();
   expect(await isInSight(neighbour, neighbour.getByLabel('业主姓名'))).toBe(true);
+  // A mistyped name gets no code. No way that is offered then would tell the committee of the petition.
+  await askForCode(neighbour, { ...estate.findOwner('5', '201'), name: '路人甲' });
+  expect(await readOtherWays(neighbour)).toMatch(/^收不到？\s+先核对房号、姓名.*\s+.*找发起人在纸上签名.*\s+换手机号\s+这次用不上\s*$/);
+  await shoot(neighbour, 'petition-no-code');
+  await tap(neighbour, '修改');
   await proveOwner(neighbour, program, estate.findOwner('5', '201'), { button: '确定签名' });
   await tap(neighbour, '撤回签名');
   await neighbour.getByText('已撤回').waitFor();

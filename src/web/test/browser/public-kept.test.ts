@@ -3,8 +3,9 @@ import type { Browser, BrowserContext } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { sitDown } from './desk.ts';
-import { askForCode, fillFlat, findCodeField, proveOwner } from './identity.ts';
+import { askForCode, fillFlat, findCodeField, readOtherWays } from './identity.ts';
 import { Program } from './program.ts';
+import { inSight } from './sight.ts';
 import { axeViolations, launch, open, shoot, tooSmall } from './site.ts';
 import { FORM, OWNERS, Stage } from './stage.ts';
 import { addressLoaded, likeWeChat } from './voter.ts';
@@ -58,6 +59,8 @@ it('an owner whose number is gone goes from the code screen to 换手机号, and
   const [room, name] = OWNERS[1];
   const { page, context } = await open(browser, `${program.url}/e/${stage.community}#/me`, SMALL);
   await askForCode(page, { unit: { building: '3', stair: '2', room }, name });
+  expect(await readOtherWays(page)).toMatch(/^收不到？\s+先核对房号、姓名[^]*换手机号[^]*人在外地[^]*用纸质/);
+  await shoot(page, 'no-code');
   await page.getByRole('link', { name: '换手机号' }).click();
   await page.getByLabel('新手机号').fill('139 0431 2468');
   expect(await page.innerText('main')).toContain(name);
@@ -65,12 +68,23 @@ it('an owner whose number is gone goes from the code screen to 换手机号, and
   await page.getByText('房产证已拍').waitFor();
   expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
   await shoot(page, 'phone-change');
+  const [, promisedDay] = /(\d+月\d+日)前/.exec(await page.innerText('main')) ?? [];
   await page.getByRole('button', { name: '给新号码发验证码' }).click();
   await findCodeField(page).fill(await program.code('13904312468'));
   await shoot(page, 'phone-change-code');
+  expect(await readOtherWays(page)).toMatch(/^收不到？\s+先核对上面的手机号[^]*直接提交/);
+
+  // The signal goes between the claim and its photo.
+  await page.route('**/claims/*/files', (route) => route.abort());
   await page.getByRole('button', { name: '提交', exact: true }).click();
+  await page.getByRole('alert').getByText('有照片没有传上去').waitFor();
+  await page.getByText('还没有照片').waitFor();
+  await shoot(page, 'phone-change-unsent');
+  await page.unroute('**/claims/*/files');
+  await page.getByRole('button', { name: '再传一次照片' }).click();
   await page.waitForSelector('text=照片 1');
-  expect(await page.innerText('main')).toMatch(/\d+月\d+日前答复/);
+  expect(await page.getByRole('alert').count()).toBe(0);
+  expect(/(\d+月\d+日)前答复/.exec(await page.innerText('main'))?.[1] ?? 'no day').toBe(promisedDay);
   expect([...(await axeViolations(page)), ...(await tooSmall(page))]).toEqual([]);
   await shoot(page, 'phone-change-made');
 
@@ -79,6 +93,9 @@ it('an owner whose number is gone goes from the code screen to 换手机号, and
   await desk.page.getByRole('button', { name: '打开这份登记' }).click();
   await desk.page.getByText('这个号码收到过验证码').waitFor();
   await shoot(desk.page, 'phone-change-desk');
+  const reasons = desk.page.getByRole('group', { name: '不通过' }).getByRole('button');
+  await reasons.last().evaluate((last) => last.scrollIntoView({ block: 'end' }));
+  expect(await inSight(reasons)).toBe(await reasons.count());
   const confirmed = desk.page.waitForResponse('**/confirm');
   await desk.page.getByRole('button', { name: '换成新号码' }).click();
   expect((await confirmed).status()).toBe(200);
@@ -94,7 +111,11 @@ it('a nomination’s form and its last step stay when the page is loaded again',
   const { page, context } = await visit('#/nominate');
   const [room, name, phone] = OWNERS[0];
   await page.getByRole('button', { name: '我要报名' }).click();
-  await proveOwner(page, program, { unit: { building: '3', stair: '2', room }, name, phone });
+  await askForCode(page, { unit: { building: '3', stair: '2', room }, name });
+  // Paper ballots and proxies are no help with a nomination.
+  expect(await readOtherWays(page)).toMatch(/纸质报名表。\s+换手机号\s*$/);
+  await findCodeField(page).fill(await program.code(phone));
+  await page.getByRole('button', { name: '下一步', exact: true }).click();
   await page.getByText('女', { exact: true }).click();
   await page.getByLabel('出生年份').fill('1958');
   await page.getByLabel('出生月份').fill('5');

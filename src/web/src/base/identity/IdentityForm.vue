@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /**
  * The identity step, in two screens with their own headings: flat and name, then the code sent to the phone. The service answers strangers as it answers
- * owners, so no text here may claim that a code was sent. Slots: the default one stands above the flat and `after` below the name; `no-code` takes the
- * place of the other ways; `outage` says what to do while SMS are out.
+ * owners, so no text here may claim that a code was sent. Slots: the default one stands above the flat and `after` below the name; `no-code` is advice
+ * above the other ways; `outage` says what to do while SMS are out.
  */
 import { computed, reactive, ref, useId, useTemplateRef, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -18,11 +18,11 @@ import SenderNote from '../parts/SenderNote.vue';
 import CodeField from './CodeField.vue';
 import FlatField from './FlatField.vue';
 import './identity.css';
-import { findFlatComplaint, loadIdentity, saveIdentity, type ClaimedIdentity, type IdentityProof } from './identity.ts';
+import { findFlatComplaint, loadIdentity, saveIdentity, type ClaimedIdentity, type IdentityProof, type OtherWay } from './identity.ts';
 import OtherWays from './OtherWays.vue';
 import { useStep, type Step } from './step.ts';
 
-const { community, draft, title, heading, sendLabel, label, sendCode, resendCode, submit, check, phone, isPhoneOnly, poll } = defineProps<{
+const { community, draft, title, heading, sendLabel, label, sendCode, resendCode, submit, check, phone, isPhoneOnly, ways } = defineProps<{
   community: string;
   /** The storage key under which the tab saves the input. */
   draft: string;
@@ -44,8 +44,8 @@ const { community, draft, title, heading, sendLabel, label, sendCode, resendCode
   phone?: string | undefined;
   /** Asks for no flat and no name: the slot's phone number is all. */
   isPhoneOnly?: boolean;
-  /** The poll that the other ways are about. */
-  poll?: string | undefined;
+  /** What helps here when no code comes, if not all the usual ways do. */
+  ways?: readonly OtherWay[] | undefined;
 }>();
 defineSlots<{
   default?(props: { wrong: Form['wrong'] }): unknown;
@@ -61,7 +61,7 @@ const T = {
   sendCode: said('发验证码', 'Send the code'),
   enterCode: said('请填短信验证码', 'Enter the code from the SMS'),
   change: said('修改', 'Change'),
-  onlyIfOnRoll: said('房号、姓名没写错，才发到您登记过的手机', 'If flat and name are right, an SMS goes to your registered number'),
+  onlyIfOnRoll: said('短信只发到名册上登记的手机', 'An SMS goes only to the number on the roll'),
   next: said('下一步', 'Next'),
 };
 /** If the owner goes back and forward again within this time, no new code is sent. */
@@ -127,7 +127,7 @@ async function submitCode(): Promise<void> {
     <h1 ref="headingElement" class="above-claim" tabindex="-1">{{ say(step.heading) }}</h1>
     <p class="row small claim">
       <b class="grow"
-        ><template v-if="!isPhoneOnly">{{ say(room(unit)) }}&emsp;<span lang="zh-CN">{{ claim.name }}</span></template> {{ phone }}</b
+        ><template v-if="!isPhoneOnly">{{ say(room(unit)) }}&emsp;<span class="owner-name" lang="zh-CN">{{ claim.name }}</span></template> {{ phone }}</b
       >
       <button type="button" class="quiet" @click="goBack">{{ say(T.change) }}</button>
     </p>
@@ -136,7 +136,7 @@ async function submitCode(): Promise<void> {
     <SenderNote />
     <FormProblem :problem="wrong['code'] ? undefined : problem" />
     <OutageNote :when="['estate_codes_out']"><slot name="outage" /></OutageNote>
-    <slot name="no-code"><OtherWays :community="community" :poll="poll" /></slot>
+    <OtherWays :community="community" :typed="phone === undefined ? 'identity' : 'phone'" :ways="ways"><slot name="no-code" /></OtherWays>
     <div class="foot"><button type="submit" class="button main" :disabled="sending">{{ label ?? say(T.next) }}</button></div>
   </form>
   <form v-else class="task identity" @submit.prevent="send(goToCode)">

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The ways that remain when no code comes. Every code screen shows them, unfolded. */
+/** The ways that remain when no code comes. Every code screen shows them, unfolded. The slot takes the screen's own advice. */
 import { ChevronRight, Mail, MapPin, Smartphone } from 'lucide';
 import { computed, useId } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -7,28 +7,42 @@ import { fetchJson } from '../api.ts';
 import { ask, type Schema } from '../asked.ts';
 import { say } from '../lang.ts';
 import AppIcon from '../parts/AppIcon.vue';
+import type { OtherWay } from './identity.ts';
 import './other-ways.css';
 
-const { community, poll, contact } = defineProps<{
-  community: string;
-  /** The poll for which the code is needed, if it is for one. */
+const { community, typed, ways, poll, contact } = defineProps<{
+  /** Without it, only the slot is shown. */
+  community?: string;
+  /** What the owner has typed to get the code. A slip of the finger there sends nothing, so it is named first. */
+  typed?: 'identity' | 'phone';
+  /** Those that help on this screen, if it is neither the sign-in nor a ballot. */
+  ways?: readonly OtherWay[] | undefined;
+  /** The poll for whose ballot the code is needed. */
   poll?: string | undefined;
   /** Whom to call. Without it, the contact of the estate's running poll is offered. */
   contact?: Schema<'PollContact'> | undefined;
 }>();
+defineSlots<{ default?(): unknown }>();
 
 const T = {
   title: said('收不到？', 'No code?'),
-  phone: said('换手机号', 'Change my number'),
-  away: said('人在外地', 'I am away'),
-  awayHint: said('可以委托', 'by proxy'),
-  paper: said('用纸质', 'On paper'),
-  paperHint: said('送上门', 'at your door'),
+  identity: said('先核对房号、姓名，写错就不发短信', 'Check flat and name first: if either is wrong, no SMS is sent'),
+  phone: said('先核对上面的手机号', 'Check the number above first'),
   call: (name: string): Said => said(`打电话问${name}`, `Call ${name}`),
 };
+const CHANGE_PHONE = { screen: 'phone', icon: Smartphone, name: said('换手机号', 'Change my number') };
+const LINKS = {
+  phone: { ...CHANGE_PHONE, hint: undefined },
+  later_phone: { ...CHANGE_PHONE, hint: said('这次用不上', 'for later only') },
+  away: { screen: 'away', icon: MapPin, name: said('人在外地', 'I am away'), hint: said('可以委托', 'by proxy') },
+  paper: { screen: 'paper', icon: Mail, name: said('用纸质', 'On paper'), hint: said('送上门', 'at your door') },
+};
+
+const offered: readonly OtherWay[] = ways ?? (poll === undefined ? ['phone', 'away', 'paper', 'call'] : ['paper', 'away', 'later_phone', 'call']);
+const links = offered.flatMap((way) => (community === undefined || way === 'call' ? [] : [LINKS[way]]));
 
 async function findRunningContact(): Promise<Schema<'PollContact'> | undefined> {
-  if (contact !== undefined || poll !== undefined) return undefined;
+  if (community === undefined || !offered.includes('call') || contact !== undefined || poll !== undefined) return undefined;
   const { polls } = await fetchJson(`communities/${encodeURIComponent(community)}`);
   const running = polls.find(({ state }) => !['final', 'filed', 'cancelled'].includes(state));
   return running && (await fetchJson(`polls/${encodeURIComponent(running.id)}`)).contact;
@@ -37,18 +51,17 @@ async function findRunningContact(): Promise<Schema<'PollContact'> | undefined> 
 const runningContact = ask(findRunningContact);
 const helper = computed(() => contact ?? runningContact.value);
 const titleId = useId();
-const linkTo = (screen: string, more = ''): string => `/e/${encodeURIComponent(community)}#/${screen}${more && `/${encodeURIComponent(more)}`}`;
+const linkTo = (screen: string): string =>
+  `/e/${encodeURIComponent(community ?? '')}#/${screen}${poll === undefined || screen === 'phone' ? '' : `/${encodeURIComponent(poll)}`}`;
 </script>
 
 <template>
   <section class="panel other-ways" :aria-labelledby="titleId">
     <h2 :id="titleId">{{ say(T.title) }}</h2>
-    <a class="go" :href="linkTo('phone')"><AppIcon :icon="Smartphone" /><span class="grow">{{ say(T.phone) }}</span><AppIcon :icon="ChevronRight" /></a>
-    <a class="go" :href="linkTo('away', poll)">
-      <AppIcon :icon="MapPin" /><span class="grow">{{ say(T.away) }}</span><span class="soft small">{{ say(T.awayHint) }}</span><AppIcon :icon="ChevronRight" />
-    </a>
-    <a class="go" :href="linkTo('paper', poll)">
-      <AppIcon :icon="Mail" /><span class="grow">{{ say(T.paper) }}</span><span class="soft small">{{ say(T.paperHint) }}</span><AppIcon :icon="ChevronRight" />
+    <p v-if="typed" class="small typed">{{ say(T[typed]) }}</p>
+    <slot />
+    <a v-for="{ screen, icon, name, hint } in links" :key="screen" class="go" :href="linkTo(screen)">
+      <AppIcon :icon="icon" /><span class="grow">{{ say(name) }}</span><span v-if="hint" class="soft small">{{ say(hint) }}</span><AppIcon :icon="ChevronRight" />
     </a>
   </section>
   <a v-if="helper" class="other-ways-call small" :href="`tel:${helper.phone.replace(/[^+\d]/g, '')}`">{{ say(T.call(helper.name)) }}</a>

@@ -8,7 +8,7 @@ import { day, room } from '../figures.ts';
 import type { Form } from '../form.ts';
 import { say } from '../lang.ts';
 import { W } from '../words.ts';
-import { toAddress, type Address, type ClaimedIdentity, type IdentityProof } from './identity.ts';
+import { toAddress, type Address, type ClaimedIdentity, type IdentityProof, type OtherWay } from './identity.ts';
 import IdentityForm from './IdentityForm.vue';
 import OwnerChoice from './OwnerChoice.vue';
 import { useSession, type Session } from './session.ts';
@@ -16,14 +16,16 @@ import { useSession, type Session } from './session.ts';
 /** `expired`: the service has refused the pass. `other_owner`: somebody else wants to use the phone. */
 type Reason = 'expired' | 'other_owner';
 
-const { community, needs, label, poll } = defineProps<{
+const { community, needs, label, ways, advice } = defineProps<{
   community: string;
   /** `code`: being remembered is not enough, the owner must have entered a code within the hour. */
   needs: 'remembered' | 'code';
   /** Another label for the button below the code. */
   label?: string | undefined;
-  /** The poll that the other ways are about. */
-  poll?: string | undefined;
+  /** What helps here when no code comes, if not all the usual ways do. */
+  ways?: readonly OtherWay[] | undefined;
+  /** Stands above those ways. */
+  advice?: Said | undefined;
 }>();
 const emit = defineEmits<{ otherOwner: [] /** A code was entered just now. */; signedIn: [] }>();
 defineSlots<{
@@ -120,7 +122,7 @@ watch(
     :community="community"
     :heading="session.owner && T.needsCode"
     :label="label"
-    :poll="poll"
+    :ways="ways"
     :send-code="sendCode"
     :resend-code="resendCode"
     :submit="signIn"
@@ -133,6 +135,7 @@ watch(
         <span><b>{{ say(T.remember) }}</b> <span class="small soft">{{ say(T.notIfBorrowed) }}</span></span>
       </label>
     </template>
+    <template v-if="advice" #no-code><p class="small">{{ say(advice) }}</p></template>
     <template #outage>{{ say(T.outage) }}</template>
   </IdentityForm>
 </template>

@@ -17,6 +17,12 @@ export interface IdentityProof extends ClaimedIdentity {
   readonly code: string;
 }
 
+/** What can help when no code comes. `later_phone` is a change of number where the numbers are frozen; `call` rings the poll's contact. */
+export type OtherWay = 'phone' | 'later_phone' | 'away' | 'paper' | 'call';
+
+/** For an act that the staff cannot take on paper or from a proxy. */
+export const PHONE_WAYS: readonly OtherWay[] = ['phone', 'call'];
+
 /** Fills the parts that the service leaves out. Without an argument, it gives the value of an empty field. */
 export const toAddress = ({ building = '', stair = '', room = '' }: Partial<Address> = {}): Address => ({ building, stair, room });
 

@@ -141,7 +141,8 @@ const decide = (): Promise<void> =>
         >{{ ' ' }}<RouterLink :to="linkToFlat(community, flatOf(looked.claim))">{{ say(D.areaElsewhere) }}</RouterLink></small
       >
     </div>
-    <template v-if="chosen">
+    <!-- An element of its own, because the sticky bar stays within it and so never covers the choices above. -->
+    <div v-if="chosen">
       <OwnerFields
         v-if="!rejects && fields.value !== 'contact'"
         v-model:id-number="idNumber"
@@ -154,11 +155,13 @@ const decide = (): Promise<void> =>
       <p v-if="!isPhoneChange" class="panel warn">{{ consequences.map(say).join(' ') }}</p>
       <PhoneChangeNote v-if="!rejects" />
       <div class="kept">
-        <!-- The button is ready from the start, so its warning has to be in sight with it. -->
-        <p v-if="isPhoneChange" class="panel warn">{{ consequences.map(say).join(' ') }}</p>
         <FormProblem :problem="problem" />
-        <button type="submit" class="button" :class="rejects ? 'danger' : 'main'" :disabled="sending">{{ say(sendLabel) }}</button>
+        <div class="decide">
+          <button type="submit" class="button" :class="rejects ? 'danger' : 'main'" :disabled="sending">{{ say(sendLabel) }}</button>
+          <!-- The button is ready from the start, so its warning has to be in sight with it. -->
+          <p v-if="isPhoneChange" class="panel warn">{{ consequences.map(say).join(' ') }}</p>
+        </div>
       </div>
-    </template>
+    </div>
   </form>
 </template>

@@ -2,10 +2,10 @@
 /** The request for another number. A code to that number catches a slip of the finger; the photos show whose it is. */
 import { Camera, Check } from 'lucide';
 import { reactive, ref, shallowReactive } from 'vue';
-import { said } from '../../audit/said.ts';
+import { said, type Said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
 import { forgetDraft, keepDraft } from '../../base/draft.ts';
-import { room } from '../../base/figures.ts';
+import { day, room, short } from '../../base/figures.ts';
 import { useForm, type Form } from '../../base/form.ts';
 import FlatField from '../../base/identity/FlatField.vue';
 import { findFlatComplaint, loadIdentity, saveIdentity, type IdentityProof } from '../../base/identity/identity.ts';
@@ -15,18 +15,18 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { serviceNow } from '../../base/service.ts';
 import { isToldBySms } from '../../base/sms-promise.ts';
 import '../../public/claims/claims.css';
-import { attachFile, cleanPhone, fileClaim, requestCode, requestPass } from '../../public/claims/claims.ts';
+import { attachPhotos, cleanPhone, fileClaim, requestCode, requestPass } from '../../public/claims/claims.ts';
 import { W } from '../../public/claims/words.ts';
 import type { Kept } from '../../public/parts/kept.ts';
-import { prepared } from '../../public/parts/photo.ts';
 import { linkTo } from '../../public/place.ts';
 import type { Estate } from '../estate.ts';
 import RunningVoteNote from './RunningVoteNote.vue';
 
 const { estate } = defineProps<{ estate: Estate }>();
-const emit = defineEmits<{ made: [Kept] }>();
+const emit = defineEmits<{ made: [kept: Kept, unsent: File[]] }>();
 
 const T = {
   heading: said('旧号码不用了？', 'Has your number changed?'),
@@ -35,14 +35,17 @@ const T = {
   phone: said('新手机号', 'New mobile number'),
   photos: said('拍两张照片', 'Take two photos'),
   checkedBy: said('工作人员核对，', 'The staff check it and answer '),
-  due: said('三天内', 'within three days'),
+  due: ({ zh, en }: Said): Said => said(`${zh}前`, `by ${en}`),
   bySms: said('短信答复。', ', by SMS.'),
   withoutSms: said('答复。', '.'),
   sendCode: said('给新号码发验证码', 'Send a code to the new number'),
   submit: said('提交', 'Hand in'),
-  noCode: said('收不到？不填验证码也能提交，由工作人员核对号码。', 'No code? You can hand it in without one, and the staff check the number.'),
+  noCode: said('不填验证码也能提交，由工作人员核对号码。', 'You can hand it in without one, and the staff check the number.'),
   withoutCode: said('不用验证码，直接提交', 'Hand in without a code'),
 };
+/** The time that the service gives the staff. public-kept.test.ts compares the day that is promised here with the service's. */
+const DUE_MS = 3 * 86_400_000;
+const dueDay = short(day(new Date(serviceNow() + DUE_MS).toISOString()));
 const PAPERS = [
   { kind: 'deed', missing: said('拍房产证', 'Title deed'), taken: said('房产证已拍', 'Deed added') },
   { kind: 'card', missing: said('拍身份证', 'ID card'), taken: said('身份证已拍', 'ID card added') },
@@ -86,12 +89,12 @@ async function file(key: Form['key']): Promise<void> {
     isEditing.value ||= reason instanceof Refused && reason.fields.length > 0;
     throw reason;
   });
-  // The next screen lists the photos that arrived, and takes more.
-  for (const photo of photos.values()) await attachFile(kept, await prepared(photo)).catch(() => undefined);
+  // The claim is filed either way, so the next screen tells of a failure and offers another try.
+  const { unsent } = await attachPhotos(kept, [...photos.values()]);
   forget();
   // A sign-in that was left half done would go on waiting for the code that went to the old number.
   forgetDraft('owner');
-  emit('made', kept);
+  emit('made', kept, unsent);
 }
 
 async function submit({ challenge, code }: IdentityProof, key: Form['key']): Promise<void> {
@@ -117,6 +120,7 @@ const fileWithoutCode = (): Promise<void> => send(() => file(key));
     :send-label="say(T.sendCode)"
     :label="say(T.submit)"
     :phone="fields.phone"
+    :ways="['call']"
     :send-code="sendCode"
     :submit="submit"
   >
@@ -127,7 +131,7 @@ const fileWithoutCode = (): Promise<void> => send(() => file(key));
         <TextField v-model="name" :label="say(T.name)" :most="60" autocomplete="name" :wrong="wrong['name']" />
       </template>
       <p v-else class="row small claimant">
-        <b class="grow">{{ say(room(unit)) }}&emsp;<span lang="zh-CN">{{ name }}</span></b>
+        <b class="grow">{{ say(room(unit)) }}&emsp;<span class="owner-name" lang="zh-CN">{{ name }}</span></b>
         <button type="button" class="quiet" @click="isEditing = true">{{ say(T.change) }}</button>
       </p>
       <TextField v-model="fields.phone" :label="say(T.phone)" :most="20" type="tel" inputmode="tel" autocomplete="tel" :wrong="wrong['phone']" />
@@ -140,7 +144,7 @@ const fileWithoutCode = (): Promise<void> => send(() => file(key));
           </label>
         </div>
       </fieldset>
-      <p class="small">{{ say(T.checkedBy) }}<b>{{ say(T.due) }}</b>{{ say(isToldBySms('claim') ? T.bySms : T.withoutSms) }}</p>
+      <p class="small">{{ say(T.checkedBy) }}<b>{{ say(T.due(dueDay)) }}</b>{{ say(isToldBySms('claim') ? T.bySms : T.withoutSms) }}</p>
       <RunningVoteNote :estate="estate" />
       <p v-if="!isEditing" class="claim-links small"><a :href="linkTo('register', 'find')">{{ say(W.mine) }}</a></p>
       <template v-if="hasNoCode">

@@ -18,7 +18,7 @@ import PhotoPick from '../../public/parts/PhotoPick.vue';
 import type { PersonalDetail } from './issue.ts';
 import { rememberMyIssue } from './my-issues.ts';
 import SharedDetailsField from './SharedDetailsField.vue';
-import { ISSUE_FORM, OBJECTION_FORM, T } from './words.ts';
+import { ISSUE_FORM, OBJECTION_FORM, OWN, T } from './words.ts';
 import './issues.css';
 
 const MAX_PHOTOS = 3;
@@ -82,13 +82,18 @@ async function remindOrSubmit(): Promise<void> {
 
 <template>
   <h1 ref="heading" tabindex="-1">{{ say(words.heading) }}</h1>
+  <p v-if="!list" class="panel warn small">{{ say(T.urgentHint) }}</p>
   <div v-if="createdIssue" class="card" role="status">
     <div class="row lead"
       ><span class="tile solid"><AppIcon :icon="Check" /></span><h2 class="grow">{{ say(W.taken) }}</h2></div
     >
     <p>{{ say(W.takenNumber) }} <b>{{ createdIssue.number }}</b></p>
     <p>{{ say(describeWhatFollows('issue', sender, statement)) }}</p>
-    <p v-if="!list"><b>{{ say(T.urgentHint) }}</b></p>
+    <!-- The device does not keep the words: it may be a borrowed one, and no erasure would reach it. -->
+    <template v-if="!sender.owner">
+      <p class="small">{{ say(OWN.keepWords) }}</p>
+      <p class="panel small text" lang="zh-CN">{{ statement.text }}</p>
+    </template>
     <p v-if="sending">{{ say(T.sendingPhotos) }}</p>
     <template v-else>
       <template v-if="photos.length > 0">

@@ -67,7 +67,10 @@ const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string => ({ me
         :is-open="issue.state !== 'closed'"
         :can-withdraw="issue.list !== undefined"
       />
-      <a v-else-if="!session.isLoading && !session.owner" class="quiet" href="#/me">{{ say(OWN.signIn) }}</a>
+      <template v-else-if="!session.isLoading && !session.owner">
+        <a class="quiet" href="#/me">{{ say(OWN.signIn) }}</a>
+        <p class="small soft">{{ say(OWN.onlyOwners) }}</p>
+      </template>
       <div v-if="issue.list || issue.links.length > 0" class="card lines">
         <a v-if="issue.list" class="go" :href="`#/lists/${issue.list}`"><span class="grow">{{ say(T.toList) }}</span><AppIcon :icon="ChevronRight" /></a>
         <template v-for="link in issue.links" :key="link.id">

@@ -7,12 +7,14 @@
  * - A number shows the issue with that number, and `poll/ID/NUMBER` the owner's own objection to a poll.
  * - `/add` or `/withdraw` after either shows the form for that.
  */
+import { PHONE_WAYS } from '../../base/identity/identity.ts';
 import OwnerGate from '../../base/identity/OwnerGate.vue';
 import AdditionForm from './AdditionForm.vue';
 import IssueForm from './IssueForm.vue';
 import IssueList from './IssueList.vue';
 import IssueView from './IssueView.vue';
 import OwnObjection from './OwnObjection.vue';
+import { OWN } from './words.ts';
 
 const { subpath } = defineProps<{ estate: { id: string }; subpath: string }>();
 const [, poll, number = '', act] = /^(?:poll\/([\w-]+)\/)?(\d+)(?:\/(add|withdraw))?$/.exec(subpath) ?? [];
@@ -22,7 +24,14 @@ const [, poll, number = '', act] = /^(?:poll\/([\w-]+)\/)?(\d+)(?:\/(add|withdra
   <IssueList v-if="subpath === ''" :community="estate.id" />
   <IssueForm v-else-if="subpath === 'new'" :community="estate.id" />
   <IssueForm v-else-if="subpath.startsWith('list/')" :community="estate.id" :list="subpath.slice('list/'.length)" />
-  <OwnerGate v-else-if="act || poll" v-slot="{ name }" :community="estate.id" :needs="act === 'withdraw' ? 'code' : 'remembered'">
+  <OwnerGate
+    v-else-if="act || poll"
+    v-slot="{ name }"
+    :community="estate.id"
+    :needs="act === 'withdraw' ? 'code' : 'remembered'"
+    :ways="act === 'withdraw' ? ['call'] : PHONE_WAYS"
+    :advice="OWN.noCode"
+  >
     <AdditionForm v-if="act" :community="estate.id" :poll="poll" :number="number" :withdraws="act === 'withdraw'" :name="name" />
     <OwnObjection v-else-if="poll" :community="estate.id" :poll="poll" :number="number" />
   </OwnerGate>

@@ -4,6 +4,7 @@ import { nextTick, ref, useTemplateRef } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
 import { useHead } from '../../base/frame.ts';
+import { PHONE_WAYS } from '../../base/identity/identity.ts';
 import OwnerGate from '../../base/identity/OwnerGate.vue';
 import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
@@ -42,7 +43,7 @@ const confirm = (): Promise<void> =>
     <p class="card">{{ say(words.next) }}</p>
     <div class="foot"><a class="button main" href="#/">{{ say(W.backToEstate) }}</a></div>
   </template>
-  <OwnerGate v-else v-slot="{ name }" :community="estateId" needs="code">
+  <OwnerGate v-else v-slot="{ name }" :community="estateId" needs="code" :ways="PHONE_WAYS">
     <h1 tabindex="-1">{{ say(words.question(name)) }}</h1>
     <p v-for="effect in words.effects" :key="effect.zh">{{ say(effect) }}</p>
     <FormProblem :problem="problem" />

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** 我家: what waits for an owner, their flats, what they did, and their data. */
+/** 我家: an owner's polls, what waits for them, their flats, what they did, and their data. */
 import { ChevronDown } from 'lucide';
 import { computed, useTemplateRef } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
@@ -12,7 +12,7 @@ import { serviceNow } from '../../base/service.ts';
 import { linkTo } from '../../public/place.ts';
 import { listOpenPolls, type Estate } from '../estate.ts';
 import { W } from '../words.ts';
-import { listDone, listWaiting } from './home-things.ts';
+import { listComingPolls, listDone, listWaiting } from './home-things.ts';
 import { loadHome, type Home } from './home.ts';
 import ThingRow from './ThingRow.vue';
 import { T } from './words.ts';
@@ -23,7 +23,9 @@ const doneCard = useTemplateRef<HTMLElement>('doneCard');
 
 const phone = computed(() => homeQuery.value?.phone?.replace('****', ' **** '));
 const openPolls = computed(() => listOpenPolls(estate).filter(({ id }) => homeQuery.value?.polls.includes(id)));
-const waiting = computed(() => (homeQuery.value ? listWaiting(homeQuery.value, estate) : []));
+const comingPolls = computed(() => (homeQuery.value ? listComingPolls(homeQuery.value, estate) : []));
+const hasPolls = computed(() => openPolls.value.length + comingPolls.value.length > 0);
+const waiting = computed(() => (homeQuery.value ? listWaiting(homeQuery.value) : []));
 const done = computed(() => (homeQuery.value ? listDone(homeQuery.value) : []));
 
 function nameUnit({ address, purpose }: Home['units'][number]): string {
@@ -52,23 +54,31 @@ const describeChange = ({ zh, en }: Said): Said =>
     </p>
   </div>
   <AskedPart v-slot="{ value: home }" :asked="homeQuery">
-    <h2 class="part">{{ say(T.waiting) }}</h2>
-    <div class="card things">
+    <h2 v-if="hasPolls" class="part">{{ say(T.polls) }}</h2>
+    <div v-if="hasPolls" class="card things">
       <div v-for="poll in openPolls" :key="poll.id">
         <p class="row thing-name">
           <b lang="zh-CN">{{ poll.title }}</b>{{ ' ' }}
           <span v-if="poll.closes" class="soft">{{ say(left(poll.closes, serviceNow())) }}</span>
         </p>
         <p :id="`not-shown-${poll.id}`" class="soft">{{ say(T.ballotNotShown) }}</p>
+        <p :id="`voted-${poll.id}`" class="soft">{{ say(T.noSecondVote) }}</p>
         <div class="pair">
           <a class="button main" :href="`/p/${poll.id}#/vote`" :aria-describedby="`not-shown-${poll.id} voted-${poll.id}`">{{ say(W.vote) }}</a>
           <a class="button" :href="`/p/${poll.id}#/check`">{{ say(W.checkBallot) }}</a>
         </div>
-        <p :id="`voted-${poll.id}`" class="soft">{{ say(T.noSecondVote) }}</p>
       </div>
-      <ThingRow v-for="thing in waiting" :key="thing.href ?? ''" :thing="thing" />
-      <div v-if="openPolls.length + waiting.length === 0">{{ say(T.nothingWaits) }}</div>
+      <ThingRow v-for="thing in comingPolls" :key="thing.href ?? ''" :thing="thing" />
     </div>
+
+    <!-- Beside a poll, “nothing waits” would be false for an owner who has not voted. -->
+    <template v-if="waiting.length > 0 || !hasPolls">
+      <h2 class="part">{{ say(T.waiting) }}</h2>
+      <div class="card things">
+        <ThingRow v-for="thing in waiting" :key="thing.href ?? ''" :thing="thing" />
+        <div v-if="waiting.length === 0">{{ say(T.nothingWaits) }}</div>
+      </div>
+    </template>
 
     <div class="row part-head">
       <h2 class="part">{{ say(T.flats) }}</h2>

@@ -1,4 +1,4 @@
-/** Turns an owner's data into the rows of 等我办的 and 我办过的. */
+/** Turns an owner's data into the rows of 小区的投票, 等我办的 and 我办过的. */
 import { said } from '../../audit/said.ts';
 import { toThing as toClaimThing } from '../../public/claims/thing.ts';
 import { STANDINGS } from '../../public/nominations/words.ts';
@@ -50,11 +50,11 @@ function toResponseThing(list: HomeList): Thing[] {
 }
 
 /** Without the open polls, which have their own buttons. */
-export const listWaiting = (home: Home, estate: Estate): Thing[] => [
-  ...home.nominations.filter(awaitsConsent).map(toNominationThing),
-  ...home.lists.flatMap(toCall),
-  ...toPollThings(estate.polls.filter(({ id, state }) => state !== 'open' && home.polls.includes(id))),
-];
+export const listComingPolls = (home: Home, estate: Estate): Thing[] =>
+  toPollThings(estate.polls.filter(({ id, state }) => state !== 'open' && home.polls.includes(id)));
+
+/** No poll is among them: the page does not know whether the owner has voted. */
+export const listWaiting = (home: Home): Thing[] => [...home.nominations.filter(awaitsConsent).map(toNominationThing), ...home.lists.flatMap(toCall)];
 
 export function listDone(home: Home): Thing[] {
   const things = [

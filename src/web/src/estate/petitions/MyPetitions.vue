@@ -56,6 +56,7 @@ async function signOut(): Promise<void> {
       is-phone-only
       :heading="T.myPetitions"
       :phone="phone"
+      :ways="[]"
       :send-code="sendCode"
       :submit="submitCode"
     >
@@ -72,12 +73,7 @@ async function signOut(): Promise<void> {
         />
       </template>
       <template #outage>{{ say(T.outage) }}</template>
-      <template #no-code>
-        <section class="panel petition-no-code">
-          <h2>{{ say(T.noCode) }}</h2>
-          <p class="small">{{ say(T.noCodeForInitiator) }}</p>
-        </section>
-      </template>
+      <template #no-code><p class="small">{{ say(T.noCodeForInitiator) }}</p></template>
     </IdentityForm>
   </AskedPart>
 </template>

@@ -4,12 +4,11 @@ import { computed, reactive, ref } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import { keepDraft } from '../../base/draft.ts';
 import type { Form } from '../../base/form.ts';
-import type { ClaimedIdentity, IdentityProof } from '../../base/identity/identity.ts';
+import type { ClaimedIdentity, IdentityProof, OtherWay } from '../../base/identity/identity.ts';
 import IdentityForm from '../../base/identity/IdentityForm.vue';
 import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
-import { linkTo } from '../../public/place.ts';
 import { estateId, path } from '../estate.ts';
 import { parseArea } from './parse-numbers.ts';
 import { T } from './words.ts';
@@ -28,6 +27,8 @@ const { hasRoll, codePath, submit } = defineProps<{
 const session = useSession(estateId);
 const fields = reactive({ phone: '', area: '' });
 const clearDraft = keepDraft(`${codePath}.stated`, fields);
+// The other ways ask the committee for help, which must not learn of a petition. A petition keeps the numbers with which it began.
+const ways: readonly OtherWay[] = hasRoll ? [codePath === 'petition-code' ? 'phone' : 'later_phone'] : [];
 const showsErrors = ref(false);
 const area = computed(() => parseArea(fields.area));
 const toOwner = ({ unit, name }: ClaimedIdentity): object => ({ unit, name, ...(hasRoll ? {} : { phone: fields.phone.trim(), area: area.value }) });
@@ -57,6 +58,7 @@ async function submitCode(proof: IdentityProof, key: Form['key']): Promise<void>
     :send-code="sendCode"
     :submit="submitCode"
     :check="validate"
+    :ways="ways"
     :phone="hasRoll ? undefined : fields.phone"
   >
     <template #default="{ wrong }">
@@ -74,13 +76,6 @@ async function submitCode(proof: IdentityProof, key: Form['key']): Promise<void>
     </template>
     <template #after><slot name="after" /></template>
     <template #outage>{{ say(T.outage) }}</template>
-    <!-- The usual other ways ask the committee for help, which must not learn of a petition. -->
-    <template #no-code>
-      <section class="panel petition-no-code">
-        <h2>{{ say(T.noCode) }}</h2>
-        <p class="small">{{ hasRoll ? advice : say(T.codeLimits) }}</p>
-        <a v-if="hasRoll" class="quiet" :href="linkTo('phone')">{{ say(T.changeNumber) }}</a>
-      </section>
-    </template>
+    <template #no-code><p class="small">{{ hasRoll ? advice : say(T.codeLimits) }}</p></template>
   </IdentityForm>
 </template>

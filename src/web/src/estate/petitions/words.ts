@@ -55,15 +55,13 @@ export const T = {
   invalidArea: said('请填数字，例如 89.56', 'Enter a number, such as 89.56'),
   invalidCount: said('请填整数，例如 780', 'Enter a whole number, such as 780'),
   outage: said('请过一会儿再试。也可以找发起人，在纸上签名。', 'Try again later, or ask whoever began the petition to let you sign on paper.'),
-  noCode: said('收不到？', 'No code?'),
-  changeNumber: said('换手机号（以后的事才用新号码）', 'Change my number, for later matters'),
   codeLimits: said(
-    '请核对手机号，再看看手机有没有拦截短信。同一个人一分钟只能收一条，一天最多十条。',
-    'Check the number, and whether your phone blocked the SMS. One person gets one code a minute, and ten a day.',
+    '再看看手机有没有拦截短信。同一个人一分钟只能收一条，一天最多十条。',
+    'See whether your phone blocked the SMS. One person gets one code a minute, and ten a day.',
   ),
   noCodeToSign: said(
-    '验证码只发到联名发起时名册上的手机，后来改的号码收不到。收不到的，请找发起人在纸上签名。',
-    'Codes go only to the phone that the roll had when the petition began. If none comes, sign on the initiator’s paper.',
+    '还不行，请找发起人在纸上签名。联名发起以后才换的号码收不到。',
+    'Otherwise, sign on the initiator’s paper. A number that was changed after the petition began gets no code.',
   ),
   noCodeToOpen: said(
     '名册上没有您的手机号的，可以请另一位业主发起，您在纸上签名。',

@@ -52,6 +52,7 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
     :community="community"
     :heading="W.findHeading"
     :phone="fields.phone"
+    :ways="['call']"
     :send-code="sendCode"
     :submit="submit"
   >
@@ -59,6 +60,6 @@ async function submit({ challenge, code }: IdentityProof, key: Form['key']): Pro
       <TextField v-model="fields.phone" :label="say(W.findPhone)" :most="20" type="tel" inputmode="tel" autocomplete="tel" :wrong="wrong['phone']" />
     </template>
     <template #after><FindKept @found="emit('found', $event)" /></template>
-    <template #no-code><p class="panel small">{{ say(W.findNoCode) }}</p></template>
+    <template #no-code><p class="small">{{ say(W.findNoCode) }}</p></template>
   </IdentityForm>
 </template>

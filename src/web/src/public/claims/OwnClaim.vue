@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** One's own registration or change of number: what became of it, and its papers. The slot stands below the state. */
-import { computed, ref } from 'vue';
+import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
@@ -16,13 +16,15 @@ import { withSecret, type Kept } from '../parts/kept.ts';
 import { prepared } from '../parts/photo.ts';
 import PhotoPick from '../parts/PhotoPick.vue';
 import './claims.css';
-import { attachFile } from './claims.ts';
+import { attachFile, attachPhotos } from './claims.ts';
 import FocusedHeading from './FocusedHeading.vue';
 import { toThing } from './thing.ts';
 import { REASONS, W } from './words.ts';
 
-const { kept } = defineProps<{
+const { kept, unsent } = defineProps<{
   kept: Kept;
+  /** Photos that were picked with the claim and did not arrive. */
+  unsent?: readonly File[];
   /** Where a code finds it again. Without it, the reader knows the way. */
   findLink?: string | undefined;
   /** Where a code to its phone is asked for, if it was opened in 我家. An owner's pass erases nothing. */
@@ -43,9 +45,22 @@ const heading = computed(() => {
   return asked.value.is_phone_change ? W.phoneTaken : W.taken;
 });
 
+const unsentPhotos = shallowRef(unsent ?? []);
+/** A photo that is taken anew stands for one of the unsent, but the page cannot tell for which. */
+const addedCount = ref(0);
+const retryForm = useForm();
+const retry = (): Promise<void> =>
+  retryForm.send(async () => {
+    const outcome = await attachPhotos(kept, unsentPhotos.value);
+    unsentPhotos.value = outcome.unsent;
+    await asked.again();
+    if (outcome.reason) throw outcome.reason;
+  });
+
 const add = (file: File): Promise<void> =>
   send(async () => {
     await attachFile(kept, await prepared(file));
+    addedCount.value += 1;
     await asked.again();
   });
 const remove = (id: string): Promise<void> =>
@@ -64,6 +79,11 @@ const withdraw = (): Promise<void> =>
   <FocusedHeading v-if="isGone">{{ say(W.withdrawn) }}</FocusedHeading>
   <template v-else>
     <FocusedHeading v-if="asked.value || asked.problem">{{ say(heading) }}</FocusedHeading>
+    <template v-if="unsentPhotos.length > addedCount">
+      <p class="panel warn" role="alert">{{ say(W.photosFailed) }}</p>
+      <FormProblem :problem="retryForm.problem.value" />
+      <button type="button" class="button main" :disabled="retryForm.sending.value" @click="retry">{{ say(W.retryPhotos) }}</button>
+    </template>
     <AskedPart v-slot="{ value }" :asked="asked">
       <section v-if="thing?.tag" class="card">
         <p><b>{{ say(room(toAddress(value.unit))) }}</b> <span class="tag" :class="thing.tag.tone">{{ say(thing.tag.words) }}</span></p>

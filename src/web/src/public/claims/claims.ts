@@ -1,9 +1,10 @@
 /** A claimant's requests. */
-import { fetchJson } from '../../base/api.ts';
-import type { Schema } from '../../base/asked.ts';
+import { fetchJson, type Refused } from '../../base/api.ts';
+import { asRefused, type Schema } from '../../base/asked.ts';
 import type { Form } from '../../base/form.ts';
 import { useSession } from '../../base/identity/session.ts';
 import { withSecret, type Kept } from '../parts/kept.ts';
+import { prepared } from '../parts/photo.ts';
 
 const toRoute = (community: string) => `communities/${encodeURIComponent(community)}/claims` as const;
 
@@ -27,3 +28,17 @@ export async function fileClaim(community: string, body: Schema<'NewClaim'>, key
 
 export const attachFile = (kept: Kept, file: Blob): Promise<Schema<'KeptFile'>> =>
   fetchJson(`claims/${encodeURIComponent(kept.number)}/files`, { file, headers: withSecret(kept), patience: 120_000 });
+
+/** Tries every photo. Returns those that did not arrive, and why the last of them did not. */
+export async function attachPhotos(kept: Kept, photos: readonly File[]): Promise<{ unsent: File[]; reason?: Refused }> {
+  const outcome: { unsent: File[]; reason?: Refused } = { unsent: [] };
+  for (const photo of photos) {
+    try {
+      await attachFile(kept, await prepared(photo));
+    } catch (reason) {
+      outcome.unsent.push(photo);
+      outcome.reason = asRefused(reason);
+    }
+  }
+  return outcome;
+}

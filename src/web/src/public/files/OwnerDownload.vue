@@ -4,6 +4,7 @@ import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { bytes, Refused } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
+import { PHONE_WAYS } from '../../base/identity/identity.ts';
 import OwnerGate from '../../base/identity/OwnerGate.vue';
 import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
@@ -40,7 +41,7 @@ async function download(pass: string): Promise<void> {
 </script>
 
 <template>
-  <OwnerGate v-slot="{ pass, name }" :community="community" needs="code">
+  <OwnerGate v-slot="{ pass, name }" :community="community" needs="code" :ways="PHONE_WAYS">
     <p class="card"><b lang="zh-CN">{{ name }}</b><br />{{ say(W.intro) }}</p>
     <p v-if="isSaved" class="card" role="status">{{ say(W.saved) }} <a href="/verify">{{ say(W.verify) }}</a></p>
     <FormProblem :problem="problem" />

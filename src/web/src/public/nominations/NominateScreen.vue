@@ -2,6 +2,7 @@
 /** 自荐: an owner puts themselves forward, agrees to a recommendation, or comes back to a nomination. */
 import { reactive } from 'vue';
 import { keepDraft } from '../../base/draft.ts';
+import { PHONE_WAYS } from '../../base/identity/identity.ts';
 import OwnerGate from '../../base/identity/OwnerGate.vue';
 import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
@@ -32,7 +33,8 @@ function act(): void {
     v-slot="{ pass, name, hasCode, leave }"
     :community="poll.community"
     :needs="wish.toAct ? 'code' : 'remembered'"
-    :poll="poll.id"
+    :ways="PHONE_WAYS"
+    :advice="W.noCode"
   >
     <NomineePart :key="pass" :poll="poll" :secret="pass" :name="name" :may-act="hasCode" @act="act" @expired="leave('expired')" @leave="leave('other_owner')" />
   </OwnerGate>

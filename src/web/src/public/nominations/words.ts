@@ -17,6 +17,7 @@ export const W = {
   lastStep: said('最后一步：照片', 'Last step: a photo'),
   finish: said('完成报名', 'Finish'),
   photoLater: said('以后再传照片', 'Add the photo later'),
+  noCode: said('也可以当面找工作人员，填纸质报名表。', 'You can also see the staff, and fill in the form on paper.'),
   closed: said('现在不能报名。', 'Nominations are not taken now.'),
   mine: said('查看我的报名', 'See my nomination'),
   form: said('报名表', 'The form'),

@@ -13,6 +13,7 @@ import { say } from '../../base/lang.ts';
 import OutageNote from '../../base/parts/OutageNote.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
 import { APART } from '../kept.ts';
+import { OtherWays } from '../later.ts';
 import { beginAnew, open, remote, sendCode } from '../remote.ts';
 import { groupedSerial, readSerial } from '../serial.ts';
 import { W } from './remote-words.ts';
@@ -94,8 +95,11 @@ onBeforeUnmount(() => clearInterval(ticking));
     <p v-if="wait > 0" class="soft">{{ say(W.resendIn(wait)) }}</p>
     <button v-else type="button" class="button" :disabled="busy" @click="send">{{ say(W.resend) }}</button>
     <button type="button" class="quiet" @click="another">{{ say(W.other) }}</button>
-    <p>{{ say(W.notGot) }}</p>
-    <a class="button" href="/#estates">{{ say(W.findEstate) }}</a>
+    <!-- A serial alone does not tell the page which estate it is. -->
+    <OtherWays>
+      <p class="small">{{ say(W.notGot) }}</p>
+      <a class="button" href="/#estates">{{ say(W.findEstate) }}</a>
+    </OtherWays>
     <PrivacyNote />
   </form>
 </template>

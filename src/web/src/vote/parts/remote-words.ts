@@ -18,6 +18,9 @@ export const W = {
   resendIn: (seconds: number) => said(`${String(seconds)} 秒后可以重新发`, `Resend in ${String(seconds)} s`),
   other: said('换一个编号', 'Another number'),
   outage: said('请过一会儿再试；也可以打公告上的电话，改用纸质选票。', 'Try again later, or call the number on the notice for a paper ballot.'),
-  notGot: said('收不到验证码，或手机号换了：到小区的页面换手机号、委托别人或改用纸质选票，也可以打公告上的电话。', 'If no code comes, your estate’s page has the other ways: a new number, a proxy, or paper. Or call the number on the notice.'),
+  notGot: said(
+    '这次投票只认名册上原来的手机号。请到小区主页点“去投票”，申请委托别人或改用纸质选票；也可以打公告上的电话。',
+    'This vote uses the number that was on the roll. Ask for a proxy or for paper under “Vote” on your estate’s page, or call the number on the notice.',
+  ),
   findEstate: said('找我的小区', 'Find my estate'),
 } as const;
