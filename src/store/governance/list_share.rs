@@ -18,6 +18,11 @@ pub(crate) fn find(conn: &mut Connection, list: &str) -> Result<Option<ListShare
     Ok(list_shares::table.find(list).select(ListShares::as_select()).first(conn).optional()?)
 }
 
+/// Leaves out the payers, who can take megabytes.
+pub(crate) fn find_summary(conn: &mut Connection, list: &str) -> Result<Option<String>> {
+    Ok(list_shares::table.find(list).select(list_shares::summary).first(conn).optional()?)
+}
+
 /// Replaces a list's cost shares. The list must be locked.
 pub(crate) fn replace(conn: &mut Connection, shares: &ListShares) -> Result<()> {
     diesel::delete(list_shares::table.find(&shares.id)).execute(conn)?;

@@ -107,13 +107,13 @@ pub(crate) fn list_public_cancellations(conn: &mut Connection, community: &str, 
     Ok(times.into_iter().filter_map(with_title).collect())
 }
 
-/// The title and the time of each entry that the staff have written on the board since then.
-pub(crate) fn list_typed_titles(conn: &mut Connection, community: &str, since: Millis) -> Result<Vec<(String, Millis)>> {
+/// The content and the time of each entry that the staff have written on the board since then, oldest first. Without those that
+/// were taken down.
+pub(crate) fn list_typed_entries(conn: &mut Connection, community: &str, since: Millis) -> Result<Vec<(String, Millis)>> {
     let rows = board_entries::table.filter(board_entries::community_id.eq(community)).filter(board_entries::posted_at.ge(since));
-    Ok(rows
-        .filter(board_entries::origin.eq(Origin::Typed))
-        .select((board_entries::title, board_entries::posted_at))
-        .load(conn)?)
+    let rows = rows.filter(board_entries::origin.eq(Origin::Typed)).filter(board_entries::content.is_not_null());
+    let columns = (board_entries::content.assume_not_null(), board_entries::posted_at);
+    Ok(rows.order(board_entries::number).select(columns).load(conn)?)
 }
 
 /// The published lists whose deadline has not passed, the one that ends first in front. Petitions are excluded.

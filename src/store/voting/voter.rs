@@ -77,6 +77,17 @@ pub(crate) struct VoterSummary {
     pub(crate) point: Option<String>,
 }
 
+/// Where a voter's slip goes, and their [`Voter::other_units`].
+#[derive(Queryable, Selectable)]
+#[diesel(table_name = poll_voters)]
+pub(crate) struct VoterAddresses {
+    pub(crate) number: i64,
+    pub(crate) building: String,
+    pub(crate) stair: String,
+    pub(crate) room: String,
+    pub(crate) other_units: String,
+}
+
 /// Creates the voter list of a poll. Returns `StoreError::Duplicate` if the poll already has one.
 pub(crate) fn freeze(conn: &mut Connection, list: &VoterList) -> Result<()> {
     diesel::insert_into(voter_lists::table).values(list).execute(conn)?;
@@ -144,21 +155,8 @@ pub(crate) fn list_by_stair(conn: &mut Connection, poll: &str, building: &str, s
     Ok(rows.filter(poll_voters::stair.eq(stair)).select(Voter::as_select()).load(conn)?)
 }
 
-/// Returns the numbers of the voters whose slips are delivered to this building, stair and room.
-pub(crate) fn numbers_by_address(
-    conn: &mut Connection,
-    poll: &str,
-    (building, stair, room): (&str, &str, &str),
-) -> Result<Vec<i64>> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::building.eq(building));
-    let rows = rows.filter(poll_voters::stair.eq(stair)).filter(poll_voters::room.eq(room));
-    Ok(rows.select(poll_voters::number).load(conn)?)
-}
-
-/// Returns the number and [`Voter::other_units`] of each voter who has other units.
-pub(crate) fn list_other_units(conn: &mut Connection, poll: &str) -> Result<Vec<(i64, String)>> {
-    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::other_units.ne("[]"));
-    Ok(rows.select((poll_voters::number, poll_voters::other_units)).load(conn)?)
+pub(crate) fn list_addresses(conn: &mut Connection, poll: &str) -> Result<Vec<VoterAddresses>> {
+    Ok(poll_voters::table.filter(poll_voters::poll_id.eq(poll)).select(VoterAddresses::as_select()).load(conn)?)
 }
 
 /// Public credential and area of every voter, without the other columns, which are much larger.

@@ -6,7 +6,7 @@ use crate::base::privacy::nowhere;
 use crate::stories;
 use crate::support::pictures::{GPS, contains, photo};
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
-use crate::upkeep::retention::{wait_days, wait_for};
+use crate::upkeep::retention::{count_rows, wait_days, wait_for};
 
 const NAME: &str = "慕容晓月";
 const ROOM: &str = "8-1-601";
@@ -234,8 +234,10 @@ fn what_is_sealed_of_an_issue_is_erased_after_three_years(server: &Server) {
     wait_days(server, &mut chair, 60);
     chair.request("DELETE", &hold).send().ok(204);
     assert_eq!(issue.look(&chair).ok(200)["name"], NAME, "a dispute keeps it, and 30 days more");
+    assert_eq!(count_rows(server, ["raisers"]), [1]);
     wait_days(server, &mut chair, 32);
     wait_for("the issue is erased", || chair.get(&issue.path).ok(200)["name"] == "**");
+    assert_eq!(count_rows(server, ["raisers"]), [0], "nothing says any more whose it was");
     let left = issue.look(&chair);
     nowhere("what is left", &left.text, &[("name", NAME), ("room", ROOM), ("phone", PHONE), ("text", "卧室顶上")]);
     assert_eq!(left.ok(200)["photos"], json!([]));

@@ -60,6 +60,10 @@ fn an_owner_is_told_the_share_of_their_own_flat(server: &Server) {
     let payers = json!([{ "unit": flat(201), "weight": 100 }, { "unit": flat(601), "weight": 300 }]);
     estate.chair.post(&estate.path(&format!("{vote}/shares")), &json!({ "amount": 1_000, "payers": payers })).ok(200);
     assert_eq!(list_shares(), [json!(0), json!(250), json!(750)]);
+    // What was kept in memory gives way to the next saving.
+    let payers = json!([{ "unit": flat(101), "weight": 100 }, { "unit": flat(601), "weight": 100 }]);
+    estate.chair.post(&estate.path(&format!("{vote}/shares")), &json!({ "amount": 1_000, "payers": payers })).ok(200);
+    assert_eq!(list_shares(), [json!(500), json!(0), json!(500)]);
 }
 
 stories!(

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use crate::governance::named_lists::merge;
 use crate::governance::petitions::with_code;
 use crate::owners::claims::{Held, of, submit};
+use crate::owners::large::execute;
 use crate::stories;
 use crate::support::election::{Election, unit};
 use crate::support::pictures::PAPER;
@@ -126,7 +127,22 @@ fn an_owner_finds_own_claims_but_not_those_of_others_with_the_same_phone(server:
     withdraw(prove_phone(server, &election, NEW_PHONE)["secret"].as_str().unwrap()).ok(204);
 }
 
+fn a_claim_from_before_the_upgrade_is_opened_by_its_secret_and_decided(server: &Server) {
+    let election = Election::nominating(server);
+    let held = submit(server, &election.community, &of("1-1-101", "张三", NEW_PHONE));
+    // What the migration leaves of an older claim.
+    execute(server, "UPDATE claims SET phone_key = NULL, holder = NULL;");
+    assert_eq!(held.asks(server).ok(200)["state"], "open");
+    held.attaches(server, "application/pdf", PAPER.as_bytes()).ok(201);
+    assert_eq!(prove_phone(server, &election, NEW_PHONE)["claims"][0]["number"], held.number.replace('-', ""));
+    assert_eq!(prove_phone(server, &election, "13904310002")["claims"], json!([]));
+    confirm_number(&election);
+    let decided = held.asks(server).ok(200);
+    assert_eq!((&decided["state"], &decided["answer"]), (&json!("confirmed"), &json!("已经核对。")));
+}
+
 stories!(
+    a_claim_from_before_the_upgrade_is_opened_by_its_secret_and_decided,
     a_new_number_is_proven_promised_a_day_and_signs_in_once_confirmed,
     a_code_to_the_phone_opens_its_claims_and_no_others,
     an_owner_finds_own_claims_but_not_those_of_others_with_the_same_phone

@@ -3,6 +3,7 @@
 
 use std::time::{Duration, Instant};
 
+use ring::{digest, hmac};
 use serde_json::{Value, json};
 
 use crate::accounts::offices;
@@ -34,7 +35,7 @@ pub(crate) fn wait_for(what: &str, holds: impl Fn() -> bool) {
     }
 }
 
-fn count_rows<const N: usize>(server: &Server, names: [&str; N]) -> [i64; N] {
+pub(crate) fn count_rows<const N: usize>(server: &Server, names: [&str; N]) -> [i64; N] {
     let all = tables(server.database(), "SELECT 1");
     names.map(|name| all[name])
 }
@@ -62,6 +63,14 @@ fn cancelled(server: &Server) -> Open<'_> {
         chair.request("POST", &format!("{}/cancel", open.poll.path)).header("If-Match", &chair.get(&open.poll.path).etag());
     cancel.json(&json!({ "reason": "重新表决" })).send().ok(200);
     open
+}
+
+/// A download token as 0.3.0 wrote it, with the demo's lookup key.
+fn write_released_token(poll: &str, unit: &str, until: i64) -> String {
+    let key = digest::digest(&digest::SHA256, b"yepiao/demo/not-a-secret/lookup");
+    let parts = [poll, unit, &until.to_string()].map(|part| format!("|{}:{part}", part.len())).concat();
+    let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key.as_ref()), format!("yepiao/keyed/v1|record_pass{parts}").as_bytes());
+    format!("{unit}.{until}.{}", hex::encode(tag))
 }
 
 fn after_30_days_the_record_is_for_staff_and_owners(server: &Server) {
@@ -127,8 +136,16 @@ fn after_30_days_the_record_is_for_staff_and_owners(server: &Server) {
     assert_eq!(logged("looked.record").len(), FILES.len() + 2);
     let by_owners = logged("looked.record_for_roll_unit");
     assert!(by_owners.len() == 1 && by_owners[0]["room"].as_str().unwrap().contains("101"), "{by_owners:?}");
+
+    // A token from the hour before an upgrade lasts its hour.
+    let units = chair.get(&format!("/api/v1/communities/{community}/roll/units")).ok(200);
+    let (unit, until) = (units["items"][0]["id"].as_str().unwrap(), server.now().as_millisecond() + 3_000_000);
+    let released = write_released_token(&open.poll.poll, unit, until);
+    assert_eq!(download(&released).bytes, record);
+    download(&write_released_token("another", unit, until)).problem(410, "record_not_public");
     server.wait(3600);
     download(&pass).problem(410, "record_not_public");
+    download(&released).problem(410, "record_not_public");
 }
 
 fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Server) {

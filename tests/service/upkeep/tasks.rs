@@ -167,7 +167,7 @@ fn what_stops_a_vote_comes_first_here_and_in_the_overview(server: &Server) {
     let list = read_list(&poll.chair, &community);
     let (first, tasks) = (&list["tasks"][0], list["tasks"].as_array().unwrap());
     assert_eq!((&first["kind"], &first["urgency"]), (&json!("name_trustees"), &json!("blocking")), "{list}");
-    assert_eq!((&first["due"], &first["when"]["zh"]), (&json!(day(server, 1)), &json!("明天")));
+    assert_eq!((&first["due"], &first["when"]["zh"]), (&json!(day(server, 1)), &json!("明天到期")));
     assert_eq!(tasks[1]["urgency"], "overdue");
     assert_eq!(tasks.iter().filter(|task| task["kind"] == "finish_questions").count(), 2, "every draft is there");
 
@@ -441,10 +441,33 @@ fn the_owners_are_told_when_a_public_poll_is_cancelled(server: &Server) {
     assert_eq!(list_kinds(&list)[0], "post_cancellation");
     assert_eq!(list["tasks"][0]["screen"], format!("board/new?cancelled={}", poll.poll));
     assert_eq!(find_task(&list, "poll_missing")["poll"], poll.poll);
-    for (title, stays) in [("停水通知", true), ("关于取消业主大会的通知", false)] {
-        let entry = json!({ "kind": "notice", "title": title, "text": "请互相转告。" });
+
+    // Two more polls are cancelled, one of them with the same title.
+    let version = poll.chair.get(&format!("/api/v1/communities/{community}/roll/versions")).ok(200)["items"][0]["id"].clone();
+    let [twin, lift] = ["业主大会", "业主大会（电梯）"].map(|title| {
+        let polls = format!("/api/v1/communities/{community}/polls");
+        let id = poll.chair.post(&polls, &json!({ "title": title, "items": [matter("是否维修屋顶")] })).ok(201)["id"].clone();
+        let id = id.as_str().unwrap().to_owned();
+        let path = format!("{polls}/{id}");
+        for (step, body) in [("publish-roll", json!({ "roll_version": version })), ("cancel", json!({ "reason": "名册有误" }))] {
+            let request = poll.chair.request("POST", &format!("{path}/{step}"));
+            request.header("If-Match", &poll.chair.get(&path).etag()).json(&body).send().ok(200);
+        }
+        id
+    });
+    let first = poll.poll.clone();
+    for (title, text, untold) in [
+        ("关于取消临时车位的通知", "请业主大会的代表转告。", vec![&first, &twin, &lift]),
+        ("《业主大会》答疑", "请互相转告。", vec![&first, &twin, &lift]),
+        ("关于取消《业主大会》的通知", "请互相转告。", vec![&twin, &lift]),
+        ("告全体业主", "《业主大会》和《业主大会（电梯）》都已经取消。", vec![]),
+    ] {
+        let entry = json!({ "kind": "notice", "title": title, "text": text });
         poll.chair.post(&format!("/api/v1/communities/{community}/board"), &entry).ok(201);
-        assert_eq!(is_asked(&poll), stays, "{title}");
+        let list = read_list(&poll.chair, &community);
+        let tasks = list["tasks"].as_array().unwrap().iter().filter(|task| task["kind"] == "post_cancellation");
+        let polls = tasks.map(|task| task["screen"].as_str().unwrap().rsplit('=').next().unwrap());
+        assert_eq!(polls.collect::<Vec<_>>(), untold, "{title}");
     }
     poll.wait(server, 15 * DAY);
     assert!(find_task(&read_list(&poll.chair, &community), "poll_missing")["poll"].is_null());

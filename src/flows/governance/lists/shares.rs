@@ -13,9 +13,11 @@ use crate::assembly::spelling::floor::find_floors;
 use crate::election::outcome::MatterVerdict;
 use crate::election::roll::{UnitAddress, UnitUse};
 use crate::flows::accounts::audit::Action;
+use crate::flows::base::cache::Cached;
 use crate::flows::base::{column, fields};
 use crate::flows::governance::lists::voters::Electorate;
 use crate::flows::governance::lists::{NamedList, table, trace};
+use crate::flows::owners::masked_lists::SHORT_TEXT_BYTES;
 use crate::flows::owners::rolls;
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
 use crate::store::Millis;
@@ -60,6 +62,16 @@ pub(crate) struct AgreedShare {
     pub(crate) amount: u64,
 }
 
+/// What each paying flat pays, in fen.
+struct AmountsByUnit(HashMap<UnitAddress, u64>);
+
+impl Cached for AmountsByUnit {
+    fn size_in_bytes(&self) -> usize {
+        // An address has three texts.
+        self.0.len().saturating_mul(size_of::<(UnitAddress, u64)>().saturating_add(SHORT_TEXT_BYTES.saturating_mul(3)))
+    }
+}
+
 /// Whether the list can have cost shares: it is a signed vote that is running or has passed.
 fn can_have_shares(list: &NamedList, now: Millis) -> bool {
     match list.state(now) {
@@ -71,8 +83,8 @@ fn can_have_shares(list: &NamedList, now: Millis) -> bool {
 
 /// Returns `None` if no shares are saved, or if the vote failed or was cancelled.
 pub(crate) fn find_summary(ctx: &mut Context<'_>, list: &NamedList) -> Result<Option<ShareSummary>> {
-    let row = list_share::find(ctx.conn, &list.row.id)?.filter(|_| can_have_shares(list, ctx.now));
-    Ok(row.map(|row| column::from_json(SUMMARY_COLUMN, &row.summary)).transpose()?)
+    let summary = list_share::find_summary(ctx.conn, &list.row.id)?.filter(|_| can_have_shares(list, ctx.now));
+    Ok(summary.map(|summary| column::from_json(SUMMARY_COLUMN, &summary)).transpose()?)
 }
 
 fn load_payers(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Payer>> {
@@ -80,15 +92,22 @@ fn load_payers(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Payer>> {
     Ok(ctx.vault.open_json(StorageLocation(PAYERS_COLUMN, &list.row.id), &sealed_payers)?)
 }
 
-/// What these flats pay together, in fen. `None` if no shares are published, or if the payers were erased.
+/// What these flats pay together, in fen. `None` if no shares are published. The caller has checked that the list is not erased.
+///
+/// The last fen of a share depends on all payers, so they are opened once for each saving, and then stay in memory.
 pub(super) fn find_share_of(ctx: &mut Context<'_>, list: &NamedList, units: &[UnitAddress]) -> Result<Option<u64>> {
     if list.row.purpose != Purpose::SignedVote {
         return Ok(None);
     }
     let Some(summary) = find_summary(ctx, list)? else { return Ok(None) };
-    let payers = load_payers(ctx, list)?;
-    let shares = payers.iter().zip(split(summary.amount, &payers)).filter(|(payer, _)| units.contains(&payer.unit));
-    Ok((!payers.is_empty()).then(|| shares.map(|(_, share)| share).fold(0, u64::saturating_add)))
+    let (cache, name) = (ctx.cache, format!("{} {} {}", list.row.id, summary.saved_at, summary.amount));
+    let amounts = cache.get_or_load(&name, || -> Result<AmountsByUnit> {
+        let payers = load_payers(ctx, list)?;
+        let amounts = split(summary.amount, &payers);
+        Ok(AmountsByUnit(payers.into_iter().map(|payer| payer.unit).zip(amounts).collect()))
+    })?;
+    let own = units.iter().filter_map(|unit| amounts.0.get(unit)).copied();
+    Ok((!amounts.0.is_empty()).then(|| own.fold(0, u64::saturating_add)))
 }
 
 /// The floor of each home and shop. The number of a parking space or a storage room says nothing about a floor.

@@ -2,6 +2,7 @@
 //! owner must enter a code sent to their phone number on the roll. Until they do, no response reveals whether they are on the
 //! roll.
 
+use subtle::ConstantTimeEq as _;
 use zeroize::Zeroizing;
 
 use crate::flows::accounts::access::{self, Caller};
@@ -46,9 +47,9 @@ pub(crate) fn authorize_staff(ctx: &mut Context<'_>, caller: &Caller, poll: &str
 /// Like [`authorize_staff`], but for an owner who has a code's pass, or a download token from [`issue_download_token`].
 pub(crate) fn authorize_owner(ctx: &mut Context<'_>, secret: &str, poll: &str, file: &str) -> Result<()> {
     let (_, community) = polls::load_public(ctx, poll)?;
-    let unit: String = match pass::read_pass(ctx, &token_scope(poll), secret) {
-        Ok(unit) => unit,
-        Err(_) => find_owners_unit(ctx, &community.id, secret)?,
+    let unit = match read_download_token(ctx, poll, secret) {
+        Some(unit) => unit.to_owned(),
+        None => find_owners_unit(ctx, &community.id, secret)?,
     };
     audit::record(
         ctx,
@@ -71,8 +72,17 @@ fn find_owners_unit(ctx: &mut Context<'_>, community: &str, secret: &str) -> Res
     Ok(unit.ok_or(Refusal::FormerOwner)?.id)
 }
 
-fn token_scope(poll: &str) -> String {
-    format!("record|{poll}")
+/// Released programs write the same, so their tokens outlast an upgrade.
+fn sign_download_token(ctx: &Context<'_>, poll: &str, unit: &str, until: Millis) -> Zeroizing<String> {
+    Zeroizing::new(format!("{unit}.{until}.{}", ctx.vault.keyed_digest("record_pass", &[poll, unit, &until.to_string()])))
+}
+
+/// The id of the unit that a token names, unless it is forged, of another poll, or too old.
+fn read_download_token<'t>(ctx: &Context<'_>, poll: &str, token: &'t str) -> Option<&'t str> {
+    let mut parts = token.split('.');
+    let (unit, until) = (parts.next()?, parts.next()?.parse::<Millis>().ok()?);
+    let is_signed = bool::from(sign_download_token(ctx, poll, unit, until).as_bytes().ct_eq(token.as_bytes()));
+    (is_signed && ctx.now < until).then_some(unit)
 }
 
 /// Returns the poll's community id if its record is restricted to staff and owners; refuses otherwise.
@@ -109,5 +119,5 @@ pub(crate) fn issue_download_token(
     let sort_key = rolls::normalize_address(ctx, &community, &identity.unit)?.sort_key();
     let Some(unit) = roll_unit::by_sort_key(ctx.conn, &community, &sort_key)? else { return Ok(Err(Refusal::CodeWorthless)) };
     let until = ctx.now.saturating_add(pass::PASS_TTL_MS);
-    Ok(Ok((pass::write_pass(ctx, &token_scope(poll), &unit.id, until)?, until)))
+    Ok(Ok((sign_download_token(ctx, poll, &unit.id, until), until)))
 }

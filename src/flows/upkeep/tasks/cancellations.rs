@@ -1,17 +1,22 @@
 //! What follows when a poll is cancelled that the owners knew of: its notices still hang, and its slips are in their homes.
 
+use std::collections::HashSet;
+
+use crate::assembly::board::Content;
 use crate::election::time::DAY_MS;
+use crate::flows::base::column;
 use crate::flows::upkeep::tasks::BacklogKind;
 use crate::flows::upkeep::tasks::kind::{Errand, TaskKind};
-use crate::flows::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::flows::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::flows::{CommunityAccess, Context, Result};
 use crate::store::Millis;
+use crate::store::accounts::community::Community;
 use crate::store::upkeep::task::{self as rows, Cancellation};
 
 /// How long a cancellation causes tasks, in milliseconds. The staff may have told the owners on paper, which no data show.
 const FOLLOW_UP_MS: Millis = 14 * DAY_MS;
-/// A notice with this word in its title is taken to tell of the cancellations before it.
-const TITLE_WORD: &str = "取消";
+/// The notice of a cancellation has this word, and the poll's title in 《》. The desk's form says so.
+const NOTICE_WORD: &str = "取消";
 
 const POST_CANCELLATION: Template = Template {
     kind: TaskKind::Errand(Errand::PostCancellation),
@@ -29,21 +34,56 @@ const POST_CANCELLATION: Template = Template {
     },
 };
 
-/// Adds the tasks to tell the owners. An estate that has no poll left is led to the cancelled one, whose texts a new one can take.
-pub(super) fn add_cancellation_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, tasks: &mut Vec<Task>) -> Result<()> {
-    let since = ctx.now.saturating_sub(FOLLOW_UP_MS);
-    let cancellations = rows::list_public_cancellations(ctx.conn, access.community(), since)?;
-    let Some(newest) = cancellations.last() else { return Ok(()) };
-    let notices = rows::list_typed_titles(ctx.conn, access.community(), since)?;
-    let told_at = notices.iter().filter(|(title, _)| title.contains(TITLE_WORD)).map(|(_, at)| *at).max();
-    for Cancellation { poll, title, .. } in cancellations.iter().filter(|own| told_at < Some(own.at)) {
-        tasks.push(POST_CANCELLATION.build().with_name(title).with_subject(poll).offer_to(access.roles()));
+const BEGIN_AGAIN: Template = Template {
+    kind: TaskKind::Backlog(BacklogKind::PollMissing),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["上一次表决已经取消：请重新发起", "The last vote was cancelled: begin again"],
+        hint: ["原来的事项不用重写", "Its questions need not be written again"],
+        button: ["去重新发起", "Begin again"],
+        screen: Screen::Poll(""),
+    },
+};
+
+/// The cancellations that still cause tasks, oldest first.
+pub(super) fn list_recent(ctx: &mut Context<'_>, community: &Community) -> Result<Vec<Cancellation>> {
+    // No owner has heard of a rehearsal.
+    if community.rehearsal_of.is_some() {
+        return Ok(Vec::new());
     }
-    if let Some(task) = tasks.iter_mut().find(|task| task.kind == TaskKind::Backlog(BacklogKind::PollMissing)) {
-        task.title = ["上一次表决已经取消：请重新发起", "The last vote was cancelled: begin again"].map(str::to_owned);
-        task.hint = ["原来的事项不用重写", "Its questions need not be written again"].map(str::to_owned);
-        task.button = ["去重新发起", "Begin again"];
-        (task.screen, task.is_screen_of_poll, task.poll) = (String::new(), true, Some(newest.poll.clone()));
+    Ok(rows::list_public_cancellations(ctx.conn, &community.id, ctx.now.saturating_sub(FOLLOW_UP_MS))?)
+}
+
+/// An estate that has no poll left is led to the cancelled one, whose texts a new one can take.
+pub(super) fn describe_new_attempt(cancellation: &Cancellation) -> Task {
+    Task { poll: Some(cancellation.poll.clone()), ..BEGIN_AGAIN.build() }
+}
+
+/// A task for each cancellation of which no later entry of the board tells.
+pub(super) fn list_notice_tasks(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    cancellations: &[Cancellation],
+) -> Result<Vec<Task>> {
+    let Some(oldest) = cancellations.first() else { return Ok(Vec::new()) };
+    let mut notices = Vec::new();
+    for (json, posted_at) in rows::list_typed_entries(ctx.conn, access.community(), oldest.at)? {
+        let Content { number, title, text, .. } = column::from_json("board_entries.content", &json)?;
+        let words = format!("{title}\n{text}");
+        if words.contains(NOTICE_WORD) {
+            notices.push((number, words, posted_at));
+        }
     }
-    Ok(())
+    // One notice can name several polls. But two polls with the same title take two notices.
+    let (mut counted, mut tasks) = (HashSet::new(), Vec::new());
+    for Cancellation { poll, title, at } in cancellations {
+        let name = format!("《{title}》");
+        let mut own = notices.iter().filter(|(_, words, posted_at)| posted_at >= at && words.contains(&name));
+        if !own.any(|(number, ..)| counted.insert((*number, title))) {
+            tasks.push(POST_CANCELLATION.build().with_name(title).with_subject(poll).offer_to(access.roles()));
+        }
+    }
+    Ok(tasks)
 }

@@ -7,14 +7,15 @@ use crate::flows::accounts::roles::Role;
 use crate::flows::owners::claims;
 use crate::flows::upkeep::tasks::backlog_words::{UNDONE_BY_RESTORE, describe_backlog};
 use crate::flows::upkeep::tasks::backlogs::{Backlog, BacklogKind, EstateBacklogs};
-use crate::flows::upkeep::tasks::days;
 use crate::flows::upkeep::tasks::kind::{Errand, TaskKind};
 use crate::flows::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template, Wording};
+use crate::flows::upkeep::tasks::{cancellations, days};
 use crate::flows::{CommunityAccess, Context, Result, Right};
 use crate::store::TextEnum as _;
 use crate::store::accounts::community::Community;
 use crate::store::governance::issue::IssueState;
 use crate::store::upkeep::overview::{self, IssueBacklog};
+use crate::store::upkeep::task::Cancellation;
 
 const REHEARSE: Template = Template {
     kind: TaskKind::Errand(Errand::Rehearsal),
@@ -29,14 +30,23 @@ const REHEARSE: Template = Template {
     },
 };
 
-pub(super) fn list_estate_tasks(ctx: &mut Context<'_>, access: &CommunityAccess, counted: &EstateBacklogs) -> Result<Vec<Task>> {
+pub(super) fn list_estate_tasks(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    counted: &EstateBacklogs,
+    last_cancellation: Option<&Cancellation>,
+) -> Result<Vec<Task>> {
     let (community, mut tasks) = (&counted.community, Vec::new());
     // The kinds are declared in the order of a new estate's first steps.
     for backlog in BacklogKind::ALL.iter().filter_map(|kind| counted.tasks.iter().find(|backlog| backlog.kind == *kind)) {
         if matches!(backlog.kind, BacklogKind::IssuesNew | BacklogKind::IssuesOpen) {
             continue;
         }
-        let Some(task) = describe_counted(ctx, community, backlog)? else { continue };
+        let task = match (backlog.kind, last_cancellation) {
+            (BacklogKind::PollMissing, Some(cancellation)) => Some(cancellations::describe_new_attempt(cancellation)),
+            _ => describe_counted(ctx, community, backlog)?,
+        };
+        let Some(task) = task else { continue };
         // These are counted only for those who may do them, which can be the operator too.
         let is_own = matches!(backlog.kind, BacklogKind::ChairMissing | BacklogKind::TermProposals | BacklogKind::FailedMessages);
         tasks.push(if is_own { Task { is_mine: true, ..task } } else { task.offer_to(access.roles()) });
@@ -78,8 +88,8 @@ fn describe_counted(ctx: &mut Context<'_>, community: &Community, backlog: &Back
             (task.waits_since, task.due) = (since, claims::find_earliest_due_day(ctx, &community.id)?);
             if task.due.is_some() {
                 task.hint = [
-                    "有业主要换手机号，页面答应了三天内答复",
-                    "An owner has a new number, and was promised an answer in three days",
+                    "有业主要换手机号，请在答应的期限内答复",
+                    "An owner has a new number: answer by the day that was promised",
                 ]
                 .map(str::to_owned);
             }

@@ -90,14 +90,12 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
         running_polls.push(running::describe_poll(ctx, counted, today)?);
     }
     running_polls.sort_by_key(|poll| !matches!(poll.phase, Phase::Open | Phase::Closed | Phase::Counted));
-    tasks.extend(estate::list_estate_tasks(ctx, access, &backlogs)?);
+    let cancelled = if oversees { cancellations::list_recent(ctx, &backlogs.community)? } else { Vec::new() };
+    tasks.extend(estate::list_estate_tasks(ctx, access, &backlogs, cancelled.last())?);
     if oversees {
         let list_tasks = lists::list_tasks_after_deadline(ctx, &backlogs.community)?;
         tasks.extend(list_tasks.into_iter().map(|task| task.offer_to(access.roles())));
-        // No owner has heard of a rehearsal.
-        if backlogs.community.rehearsal_of.is_none() {
-            cancellations::add_cancellation_tasks(ctx, access, &mut tasks)?;
-        }
+        tasks.extend(cancellations::list_notice_tasks(ctx, access, &cancelled)?);
     }
     let has_successor = term::has_successor(ctx, term.as_ref(), &open_duties)?;
     for open_duty in open_duties.iter().filter(|open_duty| !polls::is_about_result(open_duty.duty)) {

@@ -10,6 +10,7 @@
 //! A person prepares the opening in advance, so that there is time to add anything that is missing and to check the result. After
 //! that, the keys, voters and lists are fixed; changing them requires a new poll.
 
+pub(in crate::flows) mod addresses;
 pub(crate) mod deliveries;
 mod prepare;
 pub(crate) mod remote;

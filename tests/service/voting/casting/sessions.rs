@@ -1,9 +1,13 @@
 //! Who gets a session and who does not.
 
-use serde_json::json;
+use serde_json::{Value, json};
 
-use super::world::{ORIGIN, Open, Voter};
+use super::organiser::of_room;
+use super::remote::PHONE;
+use super::world::{ORIGIN, Open, Page, Voter};
+use crate::governance::petitions::with_code;
 use crate::stories;
+use crate::support::owner::Browser;
 use crate::support::server::{Answer, Server, secret};
 
 fn begin_with(open: &Open<'_>, voter: &Voter, nonce: &str, weborigin: &str, serial: &str) -> Answer {
@@ -174,7 +178,7 @@ fn a_slip_that_was_voided_opens_nothing_until_there_is_another(server: &Server) 
     open.begin(voter).problem(410, "slip_void");
     open.cast(&token, &open.ballot(voter, 0, 1), None).problem(410, "slip_void");
     // It is not printed again, and the others are.
-    let print = |body: &serde_json::Value| open.poll.chair.post(&format!("{}/slips/print", open.poll.path), body);
+    let print = |body: &Value| open.poll.chair.post(&format!("{}/slips/print", open.poll.path), body);
     print(&json!({ "number": voter.number })).problem(409, "no_slips");
     open.poll.chair.request("POST", &of_voter("/code")).send().problem(409, "no_slips");
     assert_eq!(print(&json!({})).ok(200)["slips"].as_array().unwrap().len(), 1);
@@ -185,7 +189,54 @@ fn a_slip_that_was_voided_opens_nothing_until_there_is_another(server: &Server) 
     assert!(audit.contains("slips.voided"));
 }
 
+/// The owner who has [`PHONE`].
+fn name_owner() -> Value {
+    json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "name": "业主甲" })
+}
+
+fn an_owners_pass_is_neither_a_session_nor_a_second_factor(server: &Server) {
+    let open = Open::new(server, 2);
+    let (voter, owner, browser) = (of_room(&open, "1-1-101"), name_owner(), Browser::new(server, &open.poll.community));
+    let page = open.page(voter);
+    let confirm = |pass: &str, challenge: &Value, typed: &Value| {
+        let body = json!({ "session": page.session, "level": "sms", "challenge": challenge, "typed": typed });
+        let request = server.request("POST", &open.path("cast-sessions/confirm")).header("Yepiao-Secret", pass);
+        request.header("Cookie", &browser.cookie.borrow()).json(&body).send()
+    };
+    for pass in [browser.sign_in(&owner["unit"], "业主甲", PHONE), browser.resume()] {
+        server.post(&open.path("cast-sessions/code"), &json!({ "session": pass })).problem(401, "cast_session_ended");
+        open.renew(voter, &Page { session: pass.clone(), pairing: String::new() }).problem(401, "cast_session_ended");
+        open.cast(&pass, &open.ballot(voter, 0, 1), None).problem(401, "cast_session_ended");
+        confirm(&pass, &json!(""), &json!(pass)).problem(410, "code_worthless");
+    }
+    // Nor is the code for signing in, although it came to the same phone.
+    let code_path = format!("/api/v1/public/communities/{}/owner/code", open.poll.community);
+    let proof = with_code(server, &code_path, &owner, PHONE, json!({}));
+    for challenge in [&proof["challenge"], &json!("")] {
+        confirm("none", challenge, &proof["code"]).problem(410, "code_worthless");
+    }
+    open.renew(voter, &page).problem(403, "not_recognised");
+}
+
+fn an_objection_to_a_ballot_can_be_added_to_but_not_withdrawn(server: &Server) {
+    let open = Open::new(server, 2);
+    let pass = Browser::new(server, &open.poll.community).sign_in(&name_owner()["unit"], "业主甲", PHONE);
+    let post = |rest: &str, body: &Value| server.request("POST", &open.path(rest)).header("Yepiao-Secret", &pass).json(body).send();
+    let [denial, other] = ["ballot", "notice"].map(|about| {
+        let raised = post("objections", &json!({ "about": about, "text": "我没投过" })).ok(201);
+        format!("objections/{}/additions", raised["number"])
+    });
+    let withdrawal = json!({ "withdraws": true });
+    post(&denial, &withdrawal).problem(409, "objection_stands");
+    post(&denial, &json!({ "text": "家里人也没投过" })).ok(204);
+    post(&other, &withdrawal).ok(204);
+    let waiting = open.poll.chair.get(&format!("{}/objections?answered=false", open.poll.path)).ok(200);
+    assert_eq!((waiting["items"].as_array().unwrap().len(), &waiting["items"][0]["about"]), (1, &json!("ballot")));
+}
+
 stories!(
+    an_owners_pass_is_neither_a_session_nor_a_second_factor,
+    an_objection_to_a_ballot_can_be_added_to_but_not_withdrawn,
     a_session_needs_the_credential_the_serial_and_a_witness,
     whoever_works_for_the_property_company_confirms_nobody,
     nobody_is_confirmed_any_more_for_a_vote_that_was_called_off,

@@ -36,7 +36,11 @@ import { CONTRACT_WORDS, KIND_HINTS, T } from './words.ts';
 const { community, defaults, entryToCorrect } = defineProps<{ community: string; defaults: Defaults; entryToCorrect: BoardEntry | undefined }>();
 const router = useRouter();
 const id = useId();
-const { fields, clear } = useDraft(`board/${community}/${entryToCorrect?.id ?? ''}`, initialFields(defaults, entryToCorrect));
+// A task's link says what is to be posted.
+const { kind: linkedKind, company, cancelled } = useRoute().query;
+// A cancellation has a draft of its own, so that no other half-written notice stands in its place.
+const draftName = entryToCorrect?.id ?? (typeof cancelled === 'string' ? cancelled : '');
+const { fields, clear } = useDraft(`board/${community}/${draftName}`, initialFields(defaults, entryToCorrect));
 const isAccounts = computed(() => fields.kind === 'accounts');
 const repair = computed(() => defaults.works.find((candidate) => fields.kind === 'fund' && toRepairKey(candidate) === fields.work));
 const body = computed(() => toRequestBody(fields, repair.value, entryToCorrect?.id));
@@ -61,8 +65,6 @@ watch(isAccounts, () => {
   else for (const end of PERIOD_ENDS) if (fields[end] === defaultAccounts[end]) fields[end] = '';
 });
 
-// A task's link says what is to be posted.
-const { kind: linkedKind, company, cancelled } = useRoute().query;
 const taskKind = (Object.keys(KINDS) as EntryKind[]).find((kind) => kind === linkedKind);
 if (taskKind && !entryToCorrect) {
   fields.kind = taskKind;
@@ -72,9 +74,13 @@ if (taskKind && !entryToCorrect) {
     prefillAccountFields();
   }
 }
+/** The title of the poll whose cancellation is to be told. */
+const cancelledPoll = ref<string>();
 async function prefillCancellation(poll: string): Promise<void> {
   const own = await read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll } } }));
-  if (own.cancelled === undefined || fields.title || fields.text) return;
+  if (own.cancelled === undefined) return;
+  cancelledPoll.value = own.title;
+  if (fields.title || fields.text) return;
   [fields.kind, fields.title, fields.text] = ['notice', T.cancelledTitle(own.title).zh, T.cancelledText(own.title, own.cancelled).zh];
 }
 // Without the poll, the form stays empty and can still be written.
@@ -153,6 +159,7 @@ const post = (): Promise<void> =>
       <p :id="`${id}-hint`" class="hint">{{ say(KIND_HINTS[fields.kind]) }}</p>
     </div>
     <TextField v-model="fields.title" :label="say(T.title)" :wrong="wrong['title']" />
+    <p v-if="cancelledPoll" class="panel">{{ say(T.cancelledWords(cancelledPoll)) }}</p>
     <p v-if="fields.text === adoptedRules?.text" class="panel">{{ say(T.rulesFilledIn) }}</p>
     <p v-if="mayBeContract" class="panel warn"
       >{{ say(T.maybeContract) }} <button type="button" class="small-button" @click="fields.kind = 'service_contract'">{{ say(T.makeContract) }}</button></p

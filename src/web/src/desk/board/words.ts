@@ -62,8 +62,13 @@ export const T = {
   cancelledTitle: (poll: string): Said => said(`关于取消《${poll}》的通知`, `Cancellation of “${poll}”`),
   cancelledText: (poll: string, reason: string): Said =>
     said(
-      `《${poll}》已经取消。\n取消的原因：${reason}\n这次表决不再进行；已经发出的投票通知单和选票作废，已经投出的票不再计入。重新表决的，另行公告。`,
-      `“${poll}” is cancelled.\nReason: ${reason}\nAny slips and ballots are void, and no vote is counted. A new vote would be announced.`,
+      `《${poll}》已经取消。\n取消的原因：${reason}\n这次表决不再进行；如果您收到了这次表决的投票通知单或选票，它们已经作废；如果已经投票，票不再计入。其他表决不受影响。重新表决的，另行公告。`,
+      `“${poll}” is cancelled.\nReason: ${reason}\nIts slips and ballots are void and not counted; other votes are not affected. A new vote would be announced.`,
+    ),
+  cancelledWords: (poll: string): Said =>
+    said(
+      `通知可以改，但标题或正文里要有“取消”和“《${poll}》”，书名号也要留着。不然，这件待办不会消失。`,
+      `You may edit the notice, but its title or text must keep the draft’s Chinese word for “cancelled”, and “${poll}” in its brackets. Otherwise the task stays.`,
     ),
   rulesFilledIn: said(
     '已经填好业主大会通过的文本。表决时有附件的，请一并添加；只改了几条的，请换成改好的全文。',

@@ -12,6 +12,7 @@ use crate::governance::named_lists::merge;
 use crate::governance::petitions::with_code;
 use crate::owners::claims;
 use crate::owners::large::execute;
+use crate::support::owner::Browser;
 use crate::support::server::{PASSWORD, Request, Server};
 use crate::voting::casting::world::{Open, number};
 use crate::voting::opening::Announced;
@@ -131,6 +132,7 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
         server.post(&objections, &objection).ok(201);
     });
     measure_owners(server, meter, &public, &list, petition);
+    measure_signed_in_owner(&world, meter, flats);
 
     let voters = &households["items"].as_array().unwrap()[FIRST_ON_PAPER..][..item_count];
     add_answered_comments(&world, voters);
@@ -251,6 +253,48 @@ fn measure_owners(server: &Server, meter: &Meter<'_>, public: &str, list: &str, 
     }
 }
 
+/// Signs in the owner of a flat, and asks to be remembered. Returns the browser and the code's pass.
+fn sign_in<'s>(server: &'s Server, community: &str, flat: usize) -> (Browser<'s>, String) {
+    let browser = Browser::new(server, community);
+    let pass = browser.sign_in(&identify(flat)["unit"], &name(flat), &phone(flat));
+    (browser, pass)
+}
+
+/// An owner comes back, and looks at their share of a cost that all flats pay.
+fn measure_signed_in_owner(world: &World<'_>, meter: &Meter<'_>, flats: usize) {
+    let (server, chair) = (world.server, &world.people["chair"]);
+    let (browser, pass) = sign_in(server, &world.community, 5 * REQUESTS);
+    meter.measure("public_resume_owners", "with a cookie", |_| drop(browser.resume()));
+
+    let lists = format!("communities/{}/lists", world.community);
+    let extent: Vec<Value> = (2..=locate(flats - 1)[0]).map(|building| json!({ "building": building.to_string() })).collect();
+    let vote = json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案", "extent": extent, "days": 30,
+        "convener": "residents_committee" });
+    let vote = format!("{lists}/{}", chair.post(&format!("/api/v1/{lists}"), &vote).ok(201)["id"].as_str().unwrap());
+    chair.request("POST", &format!("/api/v1/{vote}/publish")).send().ok(200);
+    let payers: Vec<Value> = (0..flats).map(|flat| json!({ "unit": identify(flat)["unit"], "weight": 100 })).collect();
+    chair.post(&format!("/api/v1/{vote}/shares"), &json!({ "amount": 100 * flats, "payers": payers })).ok(200);
+    meter.measure("lists_show_own_line", "with a share", |_| {
+        let own = server.request("GET", &format!("/api/v1/public/{vote}/own")).header("Yepiao-Secret", &pass);
+        assert_eq!(own.send().ok(200)["share"], 100);
+    });
+}
+
+/// Owners ask for a slip by their address, and follow the request.
+fn measure_requests(meter: &Meter<'_>, open: &Open<'_>) {
+    let (server, path) = (open.server, open.path("voter-requests/own"));
+    let ask = |flat: usize| server.post(&path, &json!({ "unit": identify(flat)["unit"], "way": "slip" })).ok(201);
+    meter.measure("voting_create_own_request", "", |index| drop(ask(index)));
+    let created = ask(0);
+    meter.measure("voting_show_own_request", "", |_| {
+        server.request("GET", &path).header("Yepiao-Secret", created["ticket"].as_str().unwrap()).send().ok(200);
+    });
+    let (browser, pass) = sign_in(server, &open.poll.community, 0);
+    meter.measure("public_show_owner_home", "with a request", |_| {
+        browser.request("GET", "home").header("Yepiao-Secret", &pass).send().ok(200);
+    });
+}
+
 /// The reads of one poll, by the chair or else by a teller.
 fn measure_poll_reads(meter: &Meter<'_>, open: &Open<'_>, teller: &str, circumstances: &'static str) {
     meter.settle();
@@ -299,6 +343,7 @@ pub(super) fn measure_poll(server: &Server, meter: &Meter<'_>, flats: usize) {
         .map(|voter| (open.token(&teller, voter), open.ballot(voter, 0, 1)))
         .collect();
     meter.measure_step("voting_cast_ballot", |index| drop(open.cast(&ballots[index].0, &ballots[index].1, None).ok(201)));
+    measure_requests(meter, &open);
     measure_poll_reads(meter, &open, &teller.login, "while voting");
     open.ends(None);
     open.opens();

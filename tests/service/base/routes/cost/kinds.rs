@@ -17,13 +17,14 @@ pub(super) const MEASURED: &str = "
     public_create_owner_pass public_download_entry_annex public_download_frozen_entry public_file public_holders public_list
     public_list_estates public_list_polls public_list_public_board public_notices public_package
     public_public_list public_public_rules public_raise public_request_owner_code public_roll public_roll_corrections public_show
-    public_remove_owner_phone public_show_owner_home
+    public_remove_owner_phone public_resume_owners public_show_owner_home
     public_show_committee public_show_estate public_show_public_entry public_steps_taken
     rolls_changes rolls_list rolls_list_overlaps rolls_voters slips_list terms_list_terms
     public_show_sms_state staff_show_account_warnings system_list_estate_usage system_list_sign_ins system_show_checks
     system_show_usage
     units_buildings units_card units_list
-    voting_ask_challenge voting_attest voting_begin voting_cast_ballot voting_list_requests voting_public voting_renew";
+    voting_ask_challenge voting_attest voting_begin voting_cast_ballot voting_list_requests voting_public voting_renew
+    voting_create_own_request voting_show_own_request";
 
 /// Routes that read everything for the same reason.
 pub(super) struct Reading {
@@ -173,12 +174,12 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          counting_show_time_stamps counting_download_opening_stamp counting_download_certificate_stamp",
     ),
     (
-        "finds one voter by flat, slip, paper or credential, each of which has an index",
+        "finds one voter by flat, slip, paper or credential, each of which has an index or is kept in memory",
         "public_request_owner_code_again counting_request_record_code counting_create_record_pass
-         public_resume_owners public_sign_owner_out
+         public_sign_owner_out
          voting_send_code voting_confirm voting_refer voting_report voting_request_reminder voting_request_with_slip
          voting_request_by_address voting_finish_request voting_ask_for_code voting_release voting_take_out
-         voting_create_own_request voting_show_own_request voting_show_callbacks
+         voting_show_callbacks
          voting_find_receipt voting_find_trackers voting_hand_in_receipt
          slips_reissue slips_code slips_send slips_void slips_deliver slips_take_back slips_record_visit slips_withdraw_visit
          papers_issue papers_hand_over papers_receive papers_enter_envelope papers_discard_entries
