@@ -89,11 +89,6 @@ async function remindOrSubmit(): Promise<void> {
     >
     <p>{{ say(W.takenNumber) }} <b>{{ createdIssue.number }}</b></p>
     <p>{{ say(describeWhatFollows('issue', sender, statement)) }}</p>
-    <!-- The device does not keep the words: it may be a borrowed one, and no erasure would reach it. -->
-    <template v-if="!sender.owner">
-      <p class="small">{{ say(OWN.keepWords) }}</p>
-      <p class="panel small text" lang="zh-CN">{{ statement.text }}</p>
-    </template>
     <p v-if="sending">{{ say(T.sendingPhotos) }}</p>
     <template v-else>
       <template v-if="photos.length > 0">
@@ -101,6 +96,11 @@ async function remindOrSubmit(): Promise<void> {
         <button type="button" class="button" @click="submit">{{ say(T.retryPhotos) }}</button>
       </template>
       <a class="button" :href="`#/issues/${createdIssue.number}`">{{ say(T.seeProgress) }}</a>
+    </template>
+    <!-- The device does not keep the words: it may be a borrowed one, and no erasure would reach it. -->
+    <template v-if="!sender.owner">
+      <p class="small">{{ say(OWN.keepWords) }}</p>
+      <p class="panel small text" lang="zh-CN">{{ statement.text }}</p>
     </template>
   </div>
   <template v-else>
