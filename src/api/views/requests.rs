@@ -19,6 +19,11 @@ pub(in crate::api) struct OwnRequest {
     /// By when the staff are to come or to call. Only in the states `waiting` and `ready`.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
     due: Option<String>,
+    /// When the newest paper ballot was handed over or posted. Only for the owner who is signed in, in the state `delivered`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    issued_at: Option<String>,
+    /// Whether the voting has ended or was cancelled.
+    voting_over: bool,
     /// The name of the canvasser who will come. Missing if the building has none, or if no visit is pending.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     canvasser: Option<String>,
@@ -31,7 +36,8 @@ pub(in crate::api) struct OwnRequest {
 }
 
 impl From<RequestProgress> for OwnRequest {
-    fn from(RequestProgress { poll, way, state, requested_at, due_at, canvasser, contact }: RequestProgress) -> Self {
+    fn from(progress: RequestProgress) -> Self {
+        let RequestProgress { poll, way, state, requested_at, due_at, issued_at, is_voting_over, canvasser, contact } = progress;
         let (contact_name, contact_phone) = contact.unzip();
         Self {
             poll,
@@ -39,6 +45,8 @@ impl From<RequestProgress> for OwnRequest {
             state,
             since: to_rfc3339(requested_at),
             due: due_at.map(to_rfc3339),
+            issued_at: issued_at.map(to_rfc3339),
+            voting_over: is_voting_over,
             canvasser,
             contact_name,
             contact_phone,

@@ -26,7 +26,8 @@ pub(crate) struct VoterRequest {
     pub(crate) wants: RequestKind,
     /// Whether the voter used their slip to make the request.
     pub(crate) with_slip: bool,
-    /// No longer read: a request that a vote hid would show the vote.
+    /// Always written as false, because the column is `NOT NULL` without a default. It is never read: a request that a vote
+    /// hid would show the vote.
     pub(crate) ends_with_vote: bool,
     /// When the voter first made the request.
     pub(crate) asked_at: Millis,

@@ -224,8 +224,8 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Wording {
                 title: ["{} 户要纸质选票或新的通知单", "Requests for a paper ballot or a new slip: {}"],
                 hint: [
-                    "业主在手机上申请的，已经告诉业主第二天晚 7 点前办",
-                    "They asked on their phones, and were told: by 19:00 the next day",
+                    "业主在手机上申请的。答应业主的时间，写在每个申请上",
+                    "They asked on their phones. Each request shows the time that was promised",
                 ],
                 button: ["去安排", "Arrange"],
                 screen: Screen::Poll("requests"),

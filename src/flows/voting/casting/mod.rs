@@ -11,6 +11,7 @@
 //! Until the proof of possession has been checked, no session is written, no message is sent and no attempt is counted. So
 //! somebody without the slip can neither use up a voter's codes nor lock the voter out.
 
+pub(crate) mod callbacks;
 pub(crate) mod cast;
 pub(crate) mod cast_details;
 mod challenge;

@@ -13,6 +13,7 @@ use crate::flows::accounts::roles::Role;
 use crate::flows::accounts::staff;
 use crate::flows::base::column;
 use crate::flows::owners::pass::{self, Owner};
+use crate::flows::voting::casting::callbacks;
 use crate::flows::voting::casting::requests::{self, RequestKind, Way, Wish};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{Context, Error, Fault, Result};
@@ -57,6 +58,9 @@ pub(crate) struct RequestProgress {
     pub(crate) requested_at: Millis,
     /// Only while the request is pending.
     pub(crate) due_at: Option<Millis>,
+    /// When the newest paper ballot was handed over. Only for the owner.
+    pub(crate) issued_at: Option<Millis>,
+    pub(crate) is_voting_over: bool,
     /// The name of the canvasser who will come.
     pub(crate) canvasser: Option<String>,
     /// Name and phone number of the poll's contact.
@@ -141,6 +145,8 @@ fn load_progress(ctx: &mut Context<'_>, poll: &Poll, row: &VoterRequest, way: Wa
         state,
         requested_at: row.asked_at,
         due_at: state.is_pending().then(|| requests::due_at(poll, row.asked_at)),
+        issued_at: None,
+        is_voting_over: !requests::accepts_requests(poll),
         canvasser: if comes_to_door { find_canvasser(ctx, poll, row.number)? } else { None },
         contact: poll.contact.as_ref().map(|contact| (contact.name.clone(), contact.phone.clone())),
     })
@@ -182,11 +188,13 @@ pub(crate) fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) ->
             let poll = polls::load_as_system(ctx, &id)?;
             let rows = voter_request::list_in_range(ctx.conn, &id, (number, number))?;
             for row in pick_newest(&rows) {
-                let callback = requests::open_callbacks(ctx, row)?.pop().filter(|_| row.is_remote);
+                let callback = callbacks::open(ctx, row)?.pop().filter(|_| row.is_remote);
                 let mut progress = load_progress(ctx, &poll, row, callback.map_or(row.wants.into(), |callback| callback.way))?;
                 // Unlike the holder of a ticket, the owner may know that the paper was handed over.
-                let is_closed = row.wants == RequestKind::Paper && progress.state == RequestState::Closed;
-                if is_closed && !paper::list_hand_overs(ctx.conn, &id, &[number])?.is_empty() {
+                if row.wants == RequestKind::Paper && progress.state == RequestState::Closed {
+                    progress.issued_at = paper::list_hand_overs(ctx.conn, &id, &[number])?.into_iter().map(|(_, at)| at).max();
+                }
+                if progress.issued_at.is_some() {
                     progress.state = RequestState::Delivered;
                 }
                 own.push(progress);

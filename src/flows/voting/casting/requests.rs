@@ -1,29 +1,27 @@
 //! Requests for a paper ballot or a new slip. A request only informs the staff; it does not void or send anything.
 //!
-//! An owner who is away leaves a phone number, on which the staff check who is asking. [`super::request_states`] tells the owner
-//! what became of a request.
+//! An owner who is away leaves a [phone number](super::callbacks). [`super::request_states`] tells the owner what became
+//! of a request.
 //!
 //! A request is closed when the slip is replaced or delivered, the paper ballot is handed over, somebody marks it as done, or the
 //! voting ends.
 //! Casting a vote closes none: the staff would learn who has voted by watching which requests disappear.
 
-use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
 use crate::assembly::course::Phase;
 use crate::assembly::message::set::Decision;
-use crate::assembly::roll_import::typed;
 use crate::election::log::opening::Maker;
 use crate::election::roll::UnitAddress;
 use crate::election::rules::Identification;
-use crate::election::time::{DAY_MS, HOUR_MS};
+use crate::election::time::{BEIJING_OFFSET_MS, DAY_MS, HOUR_MS};
 use crate::flows::accounts::audit::{self, Action};
-use crate::flows::base::{column, fields};
+use crate::flows::base::fields;
 use crate::flows::owners::{messages, rolls};
-use crate::flows::voting::casting::{CastingPoll, factor, session};
-use crate::flows::voting::opening::voters;
+use crate::flows::voting::casting::{CastingPoll, callbacks, factor, session};
+use crate::flows::voting::opening::{addresses, voters};
 use crate::flows::voting::polls::{self, Poll};
-use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation};
+use crate::flows::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result};
 use crate::store::voting::voter;
 pub(crate) use crate::store::voting::voter_request::RequestKind;
 use crate::store::voting::voter_request::{self, VoterRequest};
@@ -31,11 +29,6 @@ use crate::store::{Millis, TextEnum as _, text_enum};
 
 /// Maximum length of each part of an address, in characters.
 const MAX_ADDRESS_PART_LEN: usize = 100;
-const CALLBACKS_COLUMN: &str = "voter_requests.callbacks";
-/// Maximum number of phone numbers that can be left with one request.
-const MAX_CALLBACKS: usize = 5;
-/// The owners' pages show all times in Beijing time.
-const BEIJING_OFFSET_MS: Millis = 8 * HOUR_MS;
 /// From the beginning of the day of a request until it is due.
 const DUE_AFTER_MIDNIGHT_MS: Millis = DAY_MS + 19 * HOUR_MS;
 
@@ -86,7 +79,7 @@ pub(crate) struct Wish {
 impl Wish {
     pub(crate) fn new(way: Way, phone: Option<&str>) -> Result<Self, Refusal> {
         let phone = match (way.is_remote(), phone) {
-            (true, Some(phone)) => Some(Zeroizing::new(parse_callback_number(phone)?)),
+            (true, Some(phone)) => Some(Zeroizing::new(callbacks::parse_number(phone)?)),
             (true, None) => return Err(Refusal::Field { field: "phone", reason: FieldFault::Empty }),
             (false, Some(_)) => return Err(Refusal::Field { field: "phone", reason: FieldFault::Unknown }),
             (false, None) => None,
@@ -99,23 +92,6 @@ impl From<RequestKind> for Wish {
     fn from(kind: RequestKind) -> Self {
         Self { way: kind.into(), phone: None }
     }
-}
-
-/// A mobile number, or a number abroad with `+` and its country code (at most 15 digits, E.164).
-fn parse_callback_number(text: &str) -> Result<String, Refusal> {
-    let number = typed::half_width(text).replace([' ', '-'], "");
-    // This comes first, because +1 and ten digits would pass for a mobile number of the mainland.
-    let is_abroad = number.strip_prefix('+').is_some_and(|digits| {
-        !digits.starts_with("86") && (8..=15).contains(&digits.len()) && digits.bytes().all(|byte| byte.is_ascii_digit())
-    });
-    if is_abroad { Ok(number) } else { fields::phone(text) }
-}
-
-/// A number that somebody has left to be called back. Nothing proves that it is the owner's.
-#[derive(Serialize, Deserialize)]
-pub(crate) struct Callback {
-    pub(crate) way: Way,
-    pub(crate) phone: Zeroizing<String>,
 }
 
 /// A request that the staff have not handled yet.
@@ -138,15 +114,6 @@ pub(crate) struct PendingRequest {
     pub(crate) ways: Vec<Way>,
 }
 
-/// Who makes the request.
-#[derive(Clone, Copy)]
-enum Requester {
-    /// Somebody who only entered the home's address.
-    Anonymous,
-    /// Somebody who has the slip.
-    SlipHolder,
-}
-
 pub(super) fn accepts_requests(poll: &Poll) -> bool {
     matches!(poll.phase(), Phase::Announced | Phase::Open)
 }
@@ -167,7 +134,7 @@ pub(crate) fn find_offer(ctx: &mut Context<'_>, poll: &Poll) -> Result<Offer> {
     Ok(Offer { takes_requests: true, has_slip_by_sms: allows_sms && list.made_by == Maker::Service })
 }
 
-/// The time that the owner is promised and the staff are given: 19:00 on the next day, or the end of the voting if that is sooner.
+/// The time that the owner is promised and the staff are given: the next evening, or the end of the voting if that is sooner.
 pub(crate) fn due_at(poll: &Poll, requested_at: Millis) -> Millis {
     let since_midnight = requested_at.saturating_add(BEIJING_OFFSET_MS).rem_euclid(DAY_MS);
     let next_evening = requested_at.saturating_sub(since_midnight).saturating_add(DUE_AFTER_MIDNIGHT_MS);
@@ -178,7 +145,7 @@ pub(crate) fn due_at(poll: &Poll, requested_at: Millis) -> Millis {
 /// paper ballot are those who cannot receive the code.
 pub(crate) fn create_with_slip(ctx: &mut Context<'_>, poll: &CastingPoll, secret: &str, wish: &Wish) -> Result<String> {
     let session = session::load_active_session(ctx, poll, secret)?;
-    save_request(ctx, (poll.poll_id(), session.number), wish, Requester::SlipHolder)
+    save_request(ctx, (poll.poll_id(), session.number), wish, true)
 }
 
 /// Records a request for the home at an address, in any format, and returns its id.
@@ -194,8 +161,8 @@ pub(crate) fn create_by_address(ctx: &mut Context<'_>, poll: &str, address: &Uni
     }
     let unit = rolls::normalize_address(ctx, &community.id, address)?;
     let mut request = None;
-    for number in voters_of_unit(ctx, poll, &unit)? {
-        request = Some(save_request(ctx, (poll, number), wish, Requester::Anonymous)?);
+    for number in addresses::list_voters_of_unit(ctx, poll, &unit)? {
+        request = Some(save_request(ctx, (poll, number), wish, false)?);
     }
     if request.is_none() {
         polls::check_in_extent(ctx, &loaded_poll, address)?;
@@ -203,19 +170,7 @@ pub(crate) fn create_by_address(ctx: &mut Context<'_>, poll: &str, address: &Uni
     Ok(request.ok_or(Refusal::HomeUnknown)?)
 }
 
-/// Returns the numbers of the voters who own a unit. Also finds owners of several flats whose slip went to another flat.
-fn voters_of_unit(ctx: &mut Context<'_>, poll: &str, unit: &UnitAddress) -> Result<Vec<i64>> {
-    let mut numbers = voter::numbers_by_address(ctx.conn, poll, (&unit.building, &unit.stair, &unit.room))?;
-    if numbers.is_empty() {
-        for (number, units) in voter::list_other_units(ctx.conn, poll)? {
-            let units: Vec<UnitAddress> = column::from_json("poll_voters.other_units", &units)?;
-            numbers.extend(units.contains(unit).then_some(number));
-        }
-    }
-    Ok(numbers)
-}
-
-fn save_request(ctx: &mut Context<'_>, (poll, number): (&str, i64), wish: &Wish, requester: Requester) -> Result<String> {
+fn save_request(ctx: &mut Context<'_>, (poll, number): (&str, i64), wish: &Wish, with_slip: bool) -> Result<String> {
     // Lock the poll, so that concurrent requests run one after another and the second one sees the first.
     let locked_poll = polls::lock_as_system(ctx, poll)?;
     if !accepts_requests(&locked_poll) {
@@ -240,9 +195,9 @@ fn save_request(ctx: &mut Context<'_>, (poll, number): (&str, i64), wish: &Wish,
         callbacks: None,
         is_remote: true,
     });
-    row.with_slip |= matches!(requester, Requester::SlipHolder);
+    row.with_slip |= with_slip;
     match &wish.phone {
-        Some(phone) => add_callback(ctx, &mut row, wish.way, phone)?,
+        Some(phone) => callbacks::add(ctx, &mut row, wish.way, phone)?,
         None => row.is_remote = false,
     }
     if is_new {
@@ -251,25 +206,6 @@ fn save_request(ctx: &mut Context<'_>, (poll, number): (&str, i64), wish: &Wish,
         voter_request::renew(ctx.conn, &row)?;
     }
     Ok(row.id)
-}
-
-/// Keeps the numbers that others have left, so that a stranger cannot push the owner's number out.
-fn add_callback(ctx: &mut Context<'_>, row: &mut VoterRequest, way: Way, phone: &str) -> Result<()> {
-    let mut callbacks = open_callbacks(ctx, row)?;
-    callbacks.retain(|callback| *callback.phone != phone);
-    if callbacks.len() >= MAX_CALLBACKS {
-        let messages =
-            ["这一户已经留了好几个电话；请直接打电话给工作人员", "Several numbers were left for this flat; call the staff"];
-        return Err(fields::invalid_field("phone", "taken", messages));
-    }
-    callbacks.push(Callback { way, phone: Zeroizing::new(phone.to_owned()) });
-    row.callbacks = Some(ctx.vault.seal_json(ctx.rng, StorageLocation(CALLBACKS_COLUMN, &row.id), &callbacks)?);
-    Ok(())
-}
-
-pub(super) fn open_callbacks(ctx: &Context<'_>, row: &VoterRequest) -> Result<Vec<Callback>> {
-    let Some(sealed) = &row.callbacks else { return Ok(Vec::new()) };
-    Ok(ctx.vault.open_json(StorageLocation(CALLBACKS_COLUMN, &row.id), sealed)?)
 }
 
 /// Who learns by SMS that a request has ended.
@@ -296,7 +232,7 @@ pub(in crate::flows) fn end(
     if audience == Audience::Nobody {
         return Ok(());
     }
-    let mut phones: Vec<Zeroizing<String>> = open_callbacks(ctx, &row)?.into_iter().map(|callback| callback.phone).collect();
+    let mut phones: Vec<Zeroizing<String>> = callbacks::open(ctx, &row)?.into_iter().map(|callback| callback.phone).collect();
     phones.retain(|phone| !phone.starts_with('+'));
     if audience == Audience::Requester && !row.is_remote {
         let voter = voter::by_number(ctx.conn, poll, number)?.ok_or(Fault::Impossible("a request of nobody"))?;
@@ -345,7 +281,7 @@ pub(crate) fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll)
     let mut rows = voter_request::list_open_requests(ctx.conn, &poll.row.id)?;
     rows.retain(|(_, voter)| access.may_work_in(&voter.building));
     let requests = rows.into_iter().map(|(row, voter)| {
-        let callbacks = open_callbacks(ctx, &row)?;
+        let callbacks = callbacks::open(ctx, &row)?;
         let is_asked =
             |way: &Way| (!row.is_remote && *way == Way::from(row.wants)) || callbacks.iter().any(|callback| callback.way == *way);
         Ok(PendingRequest {
@@ -364,17 +300,10 @@ pub(crate) fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll)
 }
 
 /// Loads a request. A canvasser can load only those of their own buildings.
-fn load(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, id: &str) -> Result<VoterRequest> {
+pub(super) fn load(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, id: &str) -> Result<VoterRequest> {
     let row = voter_request::by_id(ctx.conn, poll, id)?.ok_or(Error::NotFound)?;
     let voter = voter::by_number(ctx.conn, poll, row.number)?.ok_or(Fault::Impossible("a request of nobody"))?;
     if access.may_work_in(&voter.building) { Ok(row) } else { Err(Refusal::OtherBuilding.into()) }
-}
-
-/// Returns the numbers that were left with a request, oldest first, and writes an audit entry.
-pub(crate) fn look_at_callbacks(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, id: &str) -> Result<Vec<Callback>> {
-    let row = load(ctx, access, &poll.row.id, id)?;
-    audit::record_in_community(ctx, access, Action::LookedAtCallbacks, &poll.row.id, &[("voter", row.number.into())])?;
-    open_callbacks(ctx, &row)
 }
 
 /// Marks a request as done, unless it is already closed. The caller must have locked the poll.

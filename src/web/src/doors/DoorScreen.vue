@@ -28,6 +28,7 @@ const wishes = computed(() => WISHES.filter((wish) => wish !== 'wants_reminder' 
 function describeRequest(request: Request): Said {
   if (!needsVisit(request)) return T.askedFromAfar;
   if (request.wants === 'paper') return T.askedPaper;
+  if (request.state === 'ready') return T.slipReady;
   return door.state === 'waiting' ? T.awaitsSlip : T.askedSlip;
 }
 

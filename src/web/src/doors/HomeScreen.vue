@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** The doors that wait for another visit, and all stairs. */
-import { Building2, ChevronRight, DoorClosed, LogOut, RefreshCw, ScanLine, TriangleAlert, WifiOff } from 'lucide';
+import { Building2, ChevronRight, LogOut, RefreshCw, ScanLine, TriangleAlert, WifiOff } from 'lucide';
 import { extentSaid } from '../base/extent.ts';
-import { deadline, moment, room, short } from '../base/figures.ts';
 import { useForm } from '../base/form.ts';
 import { say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
@@ -10,19 +9,16 @@ import FormProblem from '../base/parts/FormProblem.vue';
 import { signOut } from '../desk/session.ts';
 import { nameStair } from '../desk/words.ts';
 import { describeState, PURPOSES } from '../estate/lists/headline.ts';
-import { findLastVisit, groupByStair, judgeDoor, needsCare, needsVisit, type Door } from './doors.ts';
+import CareList from './CareList.vue';
+import { findDue, groupByStair, needsCare, type Door } from './doors.ts';
 import { countSilent } from './households.ts';
 import { keepsStorage, needsSafari, opensOffline } from './offline.ts';
 import { phone, refresh } from './phone.ts';
 import { goTo } from './place.ts';
 import { forgetSnapshot, type ListRound, type Round } from './storage.ts';
-import { promisedBy, STATUSES, T, toAsk, toDeliver, TONES } from './words.ts';
+import { T, toAsk, toDeliver } from './words.ts';
 
 defineProps<{ rounds: readonly Round[]; lists: readonly ListRound[] /** Whether each round shows its button to scan with. */; scans: boolean }>();
-const appointment = (door: Door): string => findLastVisit(door)?.come_back_at ?? '';
-const findDue = (door: Door): string => door.requests?.find(needsVisit)?.due ?? '';
-const findTime = (door: Door): string => findDue(door) || appointment(door);
-const listCare = (doors: readonly Door[]): Door[] => doors.filter(needsCare).sort((one, other) => findTime(one).localeCompare(findTime(other)));
 const countWaiting = (doors: readonly Door[]): number => doors.filter((door) => door.state === 'waiting' || findDue(door) !== '').length;
 const { problem, send } = useForm();
 </script>
@@ -37,6 +33,7 @@ const { problem, send } = useForm();
     <p class="hint" lang="zh-CN">{{ title }}</p>
     <p v-if="extent" class="hint">{{ say(T.extent) }}{{ say(extentSaid(extent)) }}</p>
     <button v-if="scans" type="button" class="button main" @click="goTo({ poll, scans: true })"><AppIcon :icon="ScanLine" />{{ say(T.scan) }}</button>
+    <CareList :heading="T.promised" :poll="poll" :doors="doors.filter((door) => findDue(door) !== '')" />
     <div class="card list">
       <button v-for="stair in groupByStair(doors)" :key="stair[0].number" type="button" class="go" @click="goTo({ poll, stair: stair[0].number })">
         <AppIcon :icon="Building2" />
@@ -47,21 +44,7 @@ const { problem, send } = useForm();
         <AppIcon :icon="ChevronRight" />
       </button>
     </div>
-    <template v-if="doors.some(needsCare)">
-      <h2>{{ say(T.care) }}</h2>
-      <div class="card list">
-        <button v-for="door in listCare(doors)" :key="door.number" type="button" class="go" @click="goTo({ poll, door: door.number })">
-          <AppIcon :icon="DoorClosed" />
-          <span class="grow"
-            ><b>{{ say(room(door)) }}</b>{{ ' '
-            }}<span class="tag" :class="TONES[judgeDoor(door)]">{{
-              say(judgeDoor(door) === 'come_back' ? short(moment(appointment(door))) : STATUSES[judgeDoor(door)])
-            }}</span>{{ ' ' }}<span v-if="findDue(door)" class="small soft keep">{{ say(promisedBy(short(deadline(findDue(door))))) }}</span></span
-          >
-          <AppIcon :icon="ChevronRight" />
-        </button>
-      </div>
-    </template>
+    <CareList :heading="T.care" :poll="poll" :doors="doors.filter((door) => needsCare(door) && !findDue(door))" />
   </section>
   <section v-for="{ list, households } in lists.filter((round) => round.households.length > 0)" :key="list.id">
     <h2 lang="zh-CN">{{ list.title }}</h2>

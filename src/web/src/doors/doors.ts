@@ -19,6 +19,8 @@ const delivers = ({ outcome }: { outcome: Outcome }): boolean => ['in_person', '
 export const needsVisit = ({ away, state }: Request): boolean => !away || state === 'ready';
 export const findRequest = ({ requests = [] }: Door, wants: Request['wants']): Request | undefined =>
   requests.find((request) => request.wants === wants && needsVisit(request));
+/** The time by which a visit was promised, or `''`. */
+export const findDue = ({ requests }: Door): string => requests?.find(needsVisit)?.due ?? '';
 
 function applyDeed(door: Door, deed: Deed, by: string, visitor: string): Door {
   if ('visit' in deed) {

@@ -10,6 +10,7 @@ export const T = {
   ),
   back: said('返回', 'Back'),
   extent: said('表决范围：', 'Who decides: '),
+  promised: said('业主在等的', 'Owners who wait'),
   care: said('要再去的', 'To see to'),
   sent: said('都已上传', 'All sent'),
   noSignal: said('现在连不上，可以照常记。', 'No connection; carry on as usual.'),
@@ -56,6 +57,7 @@ export const T = {
   slipLost: said('通知单丢了', 'Slip is lost'),
   slipLostNeedsSignal: said('这一条要有信号才能报。没有信号，请先点“要人帮忙”。', 'This needs signal. Without, tap “Wants help” for now.'),
   askedSlip: said('业主要补通知单。请找组长补发、打印，再送上门。', 'The owner asks for a new slip. Have the chair replace and print it, then bring it.'),
+  slipReady: said('通知单已经补发。请找组长领新的，旧的不能用。', 'The slip was replaced. Get the new one from the chair; the old one no longer works.'),
   awaitsSlip: said(
     '业主在等通知单。补发过的，请找组长领新的，旧的不能用。',
     'The owner waits for the slip. If it was replaced, get the new one from the chair.',

@@ -92,6 +92,23 @@ it('lists an owner’s request for a new slip, until it is closed', async () => 
   await close();
 });
 
+it('says on the flat’s page which slip is meant, and what is left to do after replacing it', async () => {
+  await program.ok('POST', `/api/v1/public/polls/${stage.poll}/voter-requests/own`, { body: { unit: { building: '3', stair: '2', room: '101' }, way: 'slip' } });
+  const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/requests`);
+  await page.getByRole('link', { name: '去办理' }).click();
+  await page.getByText(/原来的通知单：\s*没有送达记录/).waitFor();
+  await page.getByRole('button', { name: '补一张通知单' }).click();
+  await page.getByLabel('丢了').check();
+  await page.getByRole('button', { name: '作废旧的，补新的' }).click();
+  await page.getByRole('heading', { name: '通知单 3栋2单元101' }).waitFor();
+  await page.getByRole('button', { name: '关闭' }).click();
+  await page.getByText('还差一步').waitFor();
+  expect(await page.getByText('要补一张通知单').count()).toBe(0);
+  await shoot(page, 'request-replaced');
+  expect(complaints).toEqual([]);
+  await close();
+});
+
 it('lets a teller replace a paper ballot that never arrived', async () => {
   const [teller] = await appointTellers(stage);
   await teller.ok('POST', `${stage.path}/papers`, { body: { count: 2 } });
@@ -100,6 +117,11 @@ it('lets a teller replace a paper ballot that never arrived', async () => {
   const papers = page.getByRole('listitem').filter({ hasText: /编号 \w{4}-\w{4}/ });
   await papers.filter({ hasText: '这一张交回来也作废' }).waitFor();
   expect(await papers.last().innerText()).toContain('已经交给业主');
+  // The envelope desk opens at its top, although the cursor is in a field below.
+  await page.setViewportSize({ width: 1366, height: 300 });
+  await page.goto(page.url().replace('roll/3-2-101', `p/${stage.poll}/envelopes`));
+  await page.getByLabel(/扫信封/).and(page.locator(':focus')).waitFor();
+  expect(await page.evaluate(() => scrollY)).toBe(0);
   expect(complaints).toEqual([]);
   await close();
 });

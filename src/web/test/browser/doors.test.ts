@@ -386,6 +386,7 @@ it('a slip that was delivered and lost is on the canvasser’s list again, with 
   await page.getByRole('button', { name: `${door?.room} 通知单丢了` }).waitFor();
   await tap(page, '返回');
   await page.getByRole('button', { name: /通知单丢了.*19:00 前送到/ }).waitFor();
+  expect(await page.locator('.card.list button').first().innerText()).toContain('通知单丢了');
   await shoot(page, 'doors-slip-lost-list');
 });
 

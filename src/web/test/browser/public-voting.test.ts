@@ -160,6 +160,7 @@ it('tells an owner far away with an old number who does what, and the chair whom
   await shoot(page, 'request-away-desk');
   await page.getByRole('listitem').filter({ hasText: '要邮寄纸质选票' }).getByRole('link', { name: '去办理' }).click();
   await page.getByText('不用补通知单').waitFor();
+  await page.getByText('用视频看身份证和房产证').waitFor();
   await close();
 });
 

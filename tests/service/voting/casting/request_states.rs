@@ -32,6 +32,12 @@ fn follow(open: &Open<'_>, created: &Value) -> Value {
     request.header("Yepiao-Secret", created["ticket"].as_str().unwrap()).send().ok(200)
 }
 
+fn list_own(open: &Open<'_>, unit: &Value, name: &str, phone: &str) -> Value {
+    let browser = Browser::new(open.server, &open.poll.community);
+    let pass = browser.sign_in(unit, name, phone);
+    browser.request("GET", "home").header("Yepiao-Secret", &pass).send().ok(200)["requests"].take()
+}
+
 fn find_door(open: &Open<'_>, staff: &Person<'_>) -> Value {
     let doors = staff.get(&format!("{}/doors", open.poll.path)).ok(200)["doors"].take();
     doors.as_array().unwrap().iter().find(|door| door["building"] == "1" && door["room"] == "101").unwrap().clone()
@@ -102,13 +108,8 @@ fn a_lost_slip_is_followed_from_the_request_to_the_door(server: &Server) {
     assert_eq!(find_door(&open, &canvasser)["requests"], Value::Null);
 
     // 我家 has it on any phone, and the neighbour's has not.
-    let list_own = |unit: &Value, name, phone| {
-        let browser = Browser::new(server, &open.poll.community);
-        let pass = browser.sign_in(unit, name, phone);
-        browser.request("GET", "home").header("Yepiao-Secret", &pass).send().ok(200)["requests"].take()
-    };
-    assert_eq!(list_own(&flat(), "业主甲", PHONE), json!([delivered]));
-    assert_eq!(list_own(&json!({ "building": "1", "stair": "1", "room": "102" }), "业主丙", "13804310002"), json!([]));
+    assert_eq!(list_own(&open, &flat(), "业主甲", PHONE), json!([delivered]));
+    assert_eq!(list_own(&open, &json!({ "building": "1", "stair": "1", "room": "102" }), "业主丙", "13804310002"), json!([]));
 }
 
 fn a_visit_meets_a_request_until_it_is_taken_back(server: &Server) {
@@ -125,6 +126,34 @@ fn a_visit_meets_a_request_until_it_is_taken_back(server: &Server) {
     open.poll.wait(server, 30 * DAY);
     open.poll.comes_to("closed");
     assert_eq!(states(&open), ["expired", "expired"]);
+}
+
+fn paper_in_the_last_hour_is_due_at_the_end_and_only_its_owner_learns_when_it_was_issued(server: &Server) {
+    let mut open = Open::new(server, 2);
+    let parse = |time: &Value| time.as_str().unwrap().parse::<jiff::Timestamp>().unwrap();
+    let end = parse(&server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["meeting"]["closes"]);
+    open.poll.wait(server, u32::try_from(end.as_second() - server.now().as_second() - 3600).unwrap());
+    let created = ask(&open, "paper", None).ok(201);
+    assert_eq!(parse(&created["request"]["due"]), end);
+    let tasks = open.poll.chair.get(&format!("/api/v1/communities/{}/tasks", open.poll.community)).ok(200);
+    let hint = find_task(&tasks, "voter_requests")["hint"]["zh"].as_str().unwrap();
+    assert!(!hint.contains(|character: char| character.is_ascii_digit()), "the hint names an hour: {hint}");
+
+    let teller = open.poll.appoints("teller");
+    teller.post(&format!("{}/papers", open.poll.path), &json!({ "count": 1 })).ok(201);
+    server.wait(60);
+    let papers = json!({ "voters": [{ "number": of_room(&open, "1-1-101").number }], "handed": true });
+    teller.post(&format!("{}/papers/issue", open.poll.path), &papers).ok(200);
+    let mut own = list_own(&open, &flat(), "业主甲", PHONE)[0].take();
+    assert_eq!((&own["state"], &own["voting_over"]), (&json!("delivered"), &json!(false)));
+    assert!(parse(&own["issued_at"]) > parse(&own["since"]));
+    let by_ticket = follow(&open, &created);
+    assert_eq!((&by_ticket["state"], &by_ticket["issued_at"]), (&json!("closed"), &Value::Null));
+
+    open.poll.wait(server, DAY);
+    open.poll.comes_to("closed");
+    own["voting_over"] = json!(true);
+    assert_eq!(list_own(&open, &flat(), "业主甲", PHONE), json!([own]));
 }
 
 fn a_vote_changes_neither_the_state_of_a_request_nor_the_doors(server: &Server) {
@@ -190,6 +219,7 @@ fn only_what_a_poll_allows_is_offered(server: &Server) {
 stories!(
     a_lost_slip_is_followed_from_the_request_to_the_door,
     a_visit_meets_a_request_until_it_is_taken_back,
+    paper_in_the_last_hour_is_due_at_the_end_and_only_its_owner_learns_when_it_was_issued,
     a_vote_changes_neither_the_state_of_a_request_nor_the_doors,
     an_owner_who_is_away_leaves_a_number_that_is_kept_until_the_result_is_final,
     only_what_a_poll_allows_is_offered

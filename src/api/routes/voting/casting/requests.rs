@@ -14,6 +14,7 @@ use crate::election::language::Text;
 use crate::election::roll::UnitAddress;
 use crate::flows::Right;
 use crate::flows::accounts::access;
+use crate::flows::voting::casting::callbacks;
 use crate::flows::voting::casting::requests::{self, PendingRequest, RequestKind, Way};
 use crate::flows::voting::polls;
 
@@ -211,7 +212,7 @@ fn show_callbacks(call: Call, path: PathParams<VoterRequestPath>) -> PendingAnsw
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
-        let callbacks = requests::look_at_callbacks(ctx, &access, &poll, &path.request)?.into_iter();
+        let callbacks = callbacks::look_at(ctx, &access, &poll, &path.request)?.into_iter();
         let callbacks = callbacks.map(|callback| RequestCallback { way: callback.way, phone: callback.phone }).collect();
         reply::json(200, &RequestCallbacks { callbacks })
     })

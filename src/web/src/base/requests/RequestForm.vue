@@ -43,8 +43,9 @@ watch([unit, phone, way], clear);
 const kept = ask(async (): Promise<KeptRequest[]> => {
   const ofPhone = await loadKeptRequests(poll.id, ways);
   if (ofPhone.some(({ request }) => isPending(request))) return ofPhone;
-  const pending = ownRequests.filter((request) => request.poll === poll.id && ways.includes(request.way) && isPending(request));
-  return pending.length > 0 ? pending.map((request) => ({ flat: '', request })) : ofPhone;
+  // The owner is told more than the holder of a ticket.
+  const own = ownRequests.filter((request) => request.poll === poll.id && ways.includes(request.way));
+  return own.length > 0 ? own.map((request) => ({ flat: '', request })) : ofPhone;
 });
 const created = shallowRef<KeptRequest>();
 const asksAgain = ref(false);
@@ -63,7 +64,7 @@ const nextSteps = computed(() => {
   const request = shown.value[0]?.request;
   if (request?.state === 'waiting') return { heading: W.whoDoesWhat, steps: listStepsOf(request.way) };
   // The staff will do no more, but a ballot may be in the post.
-  return request?.state === 'closed' && request.way === 'post' ? { heading: W.ifBallotCame, steps: listStepsOf('post').slice(1) } : undefined;
+  return request?.way === 'post' && !isPending(request) && !request.voting_over ? { heading: W.ifBallotCame, steps: listStepsOf('post').slice(1) } : undefined;
 });
 
 const submit = (): Promise<void> =>

@@ -14,6 +14,8 @@ export interface RequestWords {
   readonly line: Said;
 }
 
+type Progress = Omit<RequestWords, 'title'>;
+
 const DAY_MS = 86_400_000;
 
 const TITLES: Readonly<Record<Way, Said>> = {
@@ -24,40 +26,7 @@ const TITLES: Readonly<Record<Way, Said>> = {
   proxy: said('委托别人代投', 'Voting by proxy'),
 };
 
-const ENDS: Readonly<Record<Exclude<OwnRequest['state'], 'waiting' | 'ready'>, Omit<RequestWords, 'title'>>> = {
-  delivered: {
-    tag: said('已送到', 'Delivered'),
-    tone: 'good',
-    line: said('投票时扫这张通知单。投没投过，这里不显示。', 'Scan that slip to vote. Whether you have voted is not shown here.'),
-  },
-  sent: {
-    tag: said('已发短信', 'Sent'),
-    tone: 'good',
-    line: said(
-      '通知单发到了名册上原来的手机号，请照短信投票。换了号码收不到的，请再申请邮寄或委托。',
-      'It went to the number that was on the roll. Follow the message. If that number is gone, ask again for post or a proxy.',
-    ),
-  },
-  // It looks the same whether paper was handed over or not, so it must not look like a success.
-  closed: {
-    tag: said('申请已结束', 'Closed'),
-    tone: '',
-    line: said(
-      '工作人员结束了这个申请。没有收到的话，请打电话问，或再申请一次。',
-      'The staff have ended this request. If you have received nothing, call or ask again.',
-    ),
-  },
-  expired: { tag: said('已结束', 'Over'), tone: '', line: said('这次投票已经结束。', 'The voting is over.') },
-};
-
-const PAPER_ISSUED: Omit<RequestWords, 'title'> = {
-  tag: said('已发出', 'Issued'),
-  tone: 'good',
-  line: said(
-    '纸质选票已经发出，要在截止前交回；补发过的，只有最新的一张算数。没有收到，请打电话问。',
-    'The paper ballot is issued, and has to be back before the end. If it was replaced, only the newest counts. If it does not come, call.',
-  ),
-};
+const OVER = said('这次投票已经结束。', 'The voting is over.');
 
 export const isForPaper = (way: Way): boolean => way !== 'slip' && way !== 'sms';
 export const isRemote = (way: Way): boolean => way !== 'slip' && way !== 'paper';
@@ -84,13 +53,15 @@ function nameCourier({ canvasser }: OwnRequest): Said {
   return said(canvasser.includes(office) ? canvasser : office + canvasser, canvasser);
 }
 
-function describePending(request: OwnRequest, due: string): Omit<RequestWords, 'title'> {
+function nameContact({ contact_name: name, contact_phone: phone }: OwnRequest): Said {
+  const contact = [name, phone].filter(Boolean).join(' ');
+  return contact ? said(contact, contact) : said('工作人员', 'the staff');
+}
+
+function describePending(request: OwnRequest, due: string): Progress {
   if (Date.parse(due) <= serviceNow()) {
-    const contact = [request.contact_name, request.contact_phone].filter(Boolean).join(' ');
-    const line = said(
-      `过了约好的时间。还没办好的话，请打电话问${contact || '工作人员'}。`,
-      `The time has passed. If you still wait, call ${contact || 'the staff'}.`,
-    );
+    const contact = nameContact(request);
+    const line = said(`过了约好的时间。还没办好的话，请打电话问${contact.zh}。`, `The time has passed. If you still wait, call ${contact.en}.`);
     return { tag: said('已过时间', 'Overdue'), tone: 'warn', line };
   }
   const [when, clock, courier] = [nameDay(due), nameClock(due), nameCourier(request)];
@@ -108,8 +79,62 @@ function describePending(request: OwnRequest, due: string): Omit<RequestWords, '
   };
 }
 
+function describeIssuedPaper(request: OwnRequest, issuedAt: string): Progress {
+  const [date, contact] = [short(day(issuedAt)), nameContact(request)];
+  const next = request.voting_over
+    ? OVER
+    : said(
+        `要在截止前交回；补发过的，只有这一张算数。没有收到，请打电话问${contact.zh}。`,
+        `It has to be back before the end, and replaces any earlier one. If it does not come, call ${contact.en}.`,
+      );
+  return {
+    tag: said('已发出', 'Issued'),
+    tone: 'good',
+    line: said(`纸质选票已在 ${date.zh}发出。${next.zh}`, `The paper ballot was issued on ${date.en}. ${next.en}`),
+  };
+}
+
+/** It reads the same whether paper was handed over or not, so it must look like neither a success nor a refusal. */
+function describeClosed(request: OwnRequest): Progress {
+  const contact = nameContact(request);
+  const line = isForPaper(request.way)
+    ? said(
+        `选票已经发出，或者不用再发。还在等选票的，请打电话问${contact.zh}。`,
+        `The ballot was issued, or is no longer needed. If you still wait for it, call ${contact.en}.`,
+      )
+    : said(`手里还没有能用的通知单，请打电话问${contact.zh}，或再申请一次。`, `If you still have no slip that works, call ${contact.en} or ask again.`);
+  return { tag: said('已处理', 'Dealt with'), tone: '', line };
+}
+
+function describeProgress(request: OwnRequest): Progress {
+  switch (request.state) {
+    case 'waiting':
+    case 'ready':
+      return describePending(request, request.due ?? '');
+    case 'delivered':
+      return {
+        tag: said('已送到', 'Delivered'),
+        tone: 'good',
+        line: said('投票时，扫送到您家的通知单。投没投过，这里不显示。', 'To vote, scan the slip that was brought. Whether you have voted is not shown here.'),
+      };
+    case 'sent':
+      return {
+        tag: said('已发短信', 'Sent'),
+        tone: 'good',
+        line: said(
+          '通知单发到了名册上原来的手机号，请照短信投票。换了号码收不到的，请再申请邮寄或委托。',
+          'It went to the number that was on the roll. Follow the message. If that number is gone, ask again for post or a proxy.',
+        ),
+      };
+    case 'closed':
+      return describeClosed(request);
+    case 'expired':
+      return { tag: said('已结束', 'Over'), tone: '', line: OVER };
+  }
+}
+
 export function describeRequest(request: OwnRequest): RequestWords {
-  const { way, state, due = '' } = request;
-  if (state === 'delivered' && isForPaper(way)) return { title: TITLES[way], ...PAPER_ISSUED };
-  return { title: TITLES[way], ...(state === 'waiting' || state === 'ready' ? describePending(request, due) : ENDS[state]) };
+  const title = TITLES[request.way];
+  if (request.issued_at) return { title, ...describeIssuedPaper(request, request.issued_at) };
+  return { title, ...describeProgress(request), ...(request.voting_over && { line: OVER }) };
 }

@@ -38,8 +38,8 @@ watch(confirmed, (all) => {
   const left = all.filter(({ valid, envelopes }) => valid < envelopes).map((seal) => seal.box);
   if (!left.includes(box.value)) box.value = left[0] ?? all[0]?.box ?? '';
 });
-// The scanner types wherever the cursor is.
-watch([input, handing, envelope, box], () => input.value?.focus(), { flush: 'post' });
+// The scanner types wherever the cursor is. Scrolling there would hide the boxes, which have to be recorded first.
+watch([input, handing, envelope, box], () => input.value?.focus({ preventScroll: true }), { flush: 'post' });
 watch(
   () => asked.value?.own.state,
   (state, before) => {

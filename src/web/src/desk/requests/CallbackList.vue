@@ -15,8 +15,8 @@ const { community, poll, request } = defineProps<{ community: string; poll: stri
 const T = {
   show: said('看电话', 'Show the number'),
   check: said(
-    '电话谁都能填，要由组长先核对：打名册上的号码；打不通，再打这个，用视频看身份证和房产证。其他人请等组长核对好再办。',
-    'Anybody can leave a number, so the chair checks first: on the roll’s number, or else on this one, seeing ID card and title deed by video. Others wait for that.',
+    '电话谁都能填，要由组长先核对：打名册上的号码；打不通，再打留下的电话，用视频看身份证和房产证。其他人请等组长核对好再办。',
+    'Anybody can leave a number, so the chair checks first: on the roll’s number, or else on the one that was left, seeing ID card and title deed by video. Others wait for that.',
   ),
 };
 const STEPS: Readonly<Partial<Record<Callback['way'], Said>>> = {
@@ -44,8 +44,8 @@ const show = (): Promise<void> =>
 </script>
 
 <template>
+  <p>{{ say(T.check) }}</p>
   <div v-if="callbacks" class="panel" role="status">
-    <p>{{ say(T.check) }}</p>
     <p v-for="{ phone, way } in callbacks" :key="phone">
       <a :href="`tel:${phone}`">{{ phone }}</a> {{ say(STEPS[way] ?? T.check) }}
     </p>

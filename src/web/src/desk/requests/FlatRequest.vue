@@ -9,10 +9,13 @@ import { readServing } from '../people/staff.ts';
 import CallbackList from './CallbackList.vue';
 import { describeDue, UNPROVEN, WAYS, type VoterRequest } from './words.ts';
 
-const { community, poll, request, isTeller, seesStaff } = defineProps<{
+const { community, poll, request, isOpen, needsDelivery, isTeller, seesStaff } = defineProps<{
   community: string;
   poll: string;
   request: VoterRequest;
+  isOpen: boolean;
+  /** Whether the flat's slip has not reached its owner. */
+  needsDelivery: boolean;
   isTeller: boolean;
   seesStaff: boolean;
 }>();
@@ -28,16 +31,25 @@ const T = {
     '不用补通知单。纸质选票只有计票人能发：请计票人登录，在“业主申请”里点这一户的“去办理”。',
     'No new slip is needed. Only tellers give out paper ballots: ask one to sign in and open this flat from the owners’ requests.',
   ),
+  deliverSlip: said('还差一步：新的通知单印好以后，交给这一栋的楼栋长送上门。', 'One step is left: once the new slip is printed, give it to the building’s canvasser.'),
+  deliverPaper: said('选票还在您手里的话，请马上送去或寄出。', 'If you still have the ballot, bring or post it at once.'),
+  done: said('这个申请办好了。', 'This request is done.'),
   tellers: (names: readonly string[]): Said => said(`计票人：${names.join('、')}`, `Tellers: ${names.join(', ')}`),
   address: said('邮寄地址在电话里问清，直接写在信封上，不用存进系统。', 'Ask for the address on the phone and write it on the envelope. It is not stored.'),
 };
 
 const servingQuery = ask(async () => (request.wants === 'paper' && !isTeller && seesStaff ? await readServing(community, poll) : []));
 const tellers = computed(() => (servingQuery.value ?? []).filter(({ role }) => role === 'teller').map(({ name }) => name));
+const lastStep = computed(() => (request.wants === 'paper' ? T.deliverPaper : needsDelivery ? T.deliverSlip : undefined));
 </script>
 
 <template>
-  <div class="panel warn">
+  <div v-if="!isOpen" class="panel good" role="status">
+    <p><strong>{{ say(lastStep ?? T.done) }}</strong></p>
+    <p v-if="lastStep">{{ say(describeDue(moment(request.due))) }}</p>
+    <p v-if="request.ways.includes('post')">{{ say(T.address) }}</p>
+  </div>
+  <div v-else class="panel warn">
     <p>
       <strong>{{ say(T.asked) }}{{ request.ways.map((way) => say(WAYS[way])).join(' · ') }}</strong>
     </p>

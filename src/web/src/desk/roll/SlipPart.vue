@@ -1,14 +1,17 @@
 <script setup lang="ts">
 /** The slip of a flat's owner in one poll: where it is, and who brought it. */
-import { computed } from 'vue';
+import { computed, shallowRef, watch } from 'vue';
 import { useRoute } from 'vue-router';
+import { said } from '../../audit/said.ts';
 import { ask, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import FlatRequest from '../requests/FlatRequest.vue';
+import type { VoterRequest } from '../requests/words.ts';
 import type { Role } from '../screen.ts';
+import { COLON } from '../words.ts';
 import { addressOf } from './flats.ts';
 import PaperPart from './PaperPart.vue';
 import SlipActions from './SlipActions.vue';
@@ -25,7 +28,7 @@ defineEmits<{ changed: [] }>();
 /** Canvassers see only the slips of their buildings. */
 const seesAll = roles.some((role) => role !== 'canvasser' && role !== 'operator');
 
-// Only for those who come from 业主申请, which not every role may read. It is read once, so that its steps stay after the first is done.
+// Only for those who come from 业主申请, which not every role may read.
 const isAsked = useRoute().query['asked'] === poll.poll;
 const requestsQuery = ask(async () => {
   const { slip } = poll;
@@ -34,7 +37,23 @@ const requestsQuery = ask(async () => {
   const { items } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/voter-requests', { params }));
   return items.filter(({ number }) => number === slip.number);
 });
-const requests = computed(() => requestsQuery.value ?? []);
+watch(
+  () => poll,
+  () => requestsQuery.again(),
+);
+/** Also those that were ended on this page, because the slip or the ballot has still to be brought. */
+const requests = shallowRef<readonly VoterRequest[]>([]);
+const isOpen = ({ id }: VoterRequest): boolean => requestsQuery.value?.some((request) => request.id === id) ?? true;
+watch(
+  () => requestsQuery.value,
+  (open) => {
+    if (open) requests.value = [...requests.value.filter((request) => !isOpen(request)), ...open];
+  },
+);
+
+const T = { oldSlip: said('原来的通知单', 'The earlier slip'), slip: said('现在的通知单', 'The present slip') };
+/** Under a request, the state alone would read as its answer. */
+const slipName = computed(() => (requests.value.some((request) => request.wants === 'slip' && isOpen(request)) ? T.oldSlip : T.slip));
 const wantsOnlyPaper = computed(() => requests.value.length > 0 && requests.value.every(({ wants }) => wants === 'paper'));
 </script>
 
@@ -49,10 +68,13 @@ const wantsOnlyPaper = computed(() => requests.value.length > 0 && requests.valu
         :community="community"
         :poll="poll.poll"
         :request="request"
+        :is-open="isOpen(request)"
+        :needs-delivery="!['handed_over', 'sent'].includes(poll.slip.state)"
         :is-teller="poll.papers !== undefined"
         :sees-staff="seesAll"
       />
       <p>
+        <template v-if="requests.length > 0">{{ say(slipName) }}{{ say(COLON) }}</template>
         <strong>{{ say(SLIPS[poll.slip.state]) }}</strong>
         <template v-if="poll.slip.room !== addressOf(flat)">
           · {{ say(F.home) }}

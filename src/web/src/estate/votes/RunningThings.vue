@@ -11,7 +11,8 @@ import { isRunning, toNamedList, type NamedList } from '../lists/list.ts';
 import { findHome } from '../me/home.ts';
 import type { Thing } from '../me/thing.ts';
 import ThingRow from '../me/ThingRow.vue';
-import { loadRequestsOfPhone, toPendingThings } from '../ways/pending.ts';
+import { loadRequestsOfPhone } from '../ways/running.ts';
+import { toRequestThings } from '../ways/thing.ts';
 import { toListThing } from './list-things.ts';
 import { toPollThings } from './states.ts';
 
@@ -28,7 +29,7 @@ function listThings(isWanted: (list: NamedList) => boolean): Thing[] {
 }
 
 const running = computed(() => [
-  ...toPendingThings(isFirstScreen ? [...(homeQuery.value?.requests ?? []), ...(requestsQuery.value ?? [])] : []),
+  ...toRequestThings(isFirstScreen ? [...(requestsQuery.value ?? []), ...(homeQuery.value?.requests ?? [])] : []),
   ...toPollThings(listOpenPolls(estate).slice(isFirstScreen ? 1 : 0)),
   ...listThings((list) => list.takes_lines),
   ...toPollThings(estate.polls.filter(({ state }) => state !== 'open')),

@@ -1,0 +1,35 @@
+<script setup lang="ts">
+/** Doors that wait for another visit, by their times. */
+import { ChevronRight, DoorClosed } from 'lucide';
+import { computed } from 'vue';
+import type { Said } from '../audit/said.ts';
+import { deadline, moment, room, short } from '../base/figures.ts';
+import { say } from '../base/lang.ts';
+import AppIcon from '../base/parts/AppIcon.vue';
+import { findDue, findLastVisit, judgeDoor, type Door } from './doors.ts';
+import { goTo } from './place.ts';
+import { promisedBy, STATUSES, TONES } from './words.ts';
+
+const { heading, poll, doors } = defineProps<{ heading: Said; poll: string; doors: readonly Door[] }>();
+const findAppointment = (door: Door): string => findLastVisit(door)?.come_back_at ?? '';
+const findTime = (door: Door): string => findDue(door) || findAppointment(door);
+const sortedDoors = computed(() => [...doors].sort((one, other) => findTime(one).localeCompare(findTime(other))));
+</script>
+
+<template>
+  <template v-if="doors.length > 0">
+    <h2>{{ say(heading) }}</h2>
+    <div class="card list">
+      <button v-for="door in sortedDoors" :key="door.number" type="button" class="go" @click="goTo({ poll, door: door.number })">
+        <AppIcon :icon="DoorClosed" />
+        <span class="grow"
+          ><b>{{ say(room(door)) }}</b>{{ ' '
+          }}<span class="tag" :class="TONES[judgeDoor(door)]">{{
+            say(judgeDoor(door) === 'come_back' ? short(moment(findAppointment(door))) : STATUSES[judgeDoor(door)])
+          }}</span>{{ ' ' }}<span v-if="findDue(door)" class="small soft keep">{{ say(promisedBy(short(deadline(findDue(door))))) }}</span></span
+        >
+        <AppIcon :icon="ChevronRight" />
+      </button>
+    </div>
+  </template>
+</template>
