@@ -101,6 +101,17 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
   await page.getByRole('link', { name: '发公告' }).click();
   await page.getByLabel('类别').selectOption('accounts');
   expect([await page.getByLabel('开始日期').inputValue(), await page.getByLabel('期初余额').inputValue()]).toEqual(['2026-01-01', '16200']);
+
+  // The notice of a cancellation is drafted although another notice is half written.
+  await page.getByLabel('标题').fill('第一季度公共收益');
+  const polls = `/api/v1/communities/${estate.community}/polls`;
+  const items = [{ type: 'matter', subject: 'other_major', title: '是否更换门禁', text: '费用从公共收益支出。' }];
+  const { id: poll } = await estate.chair.ok<{ id: string }>('POST', polls, { body: { title: '更换门禁', text: '请业主决定。', items } });
+  await estate.chair.change('POST', `${polls}/${poll}/cancel`, { reason: '报价有误' });
+  await page.goto(`${program.url}/desk#/c/${estate.community}/board`);
+  await page.getByText('已有更正').waitFor();
+  await page.goto(`${program.url}/desk#/c/${estate.community}/board/new?cancelled=${poll}`);
+  await expect.poll(() => page.getByLabel('正文').inputValue()).toMatch(/《更换门禁》已经取消[^]*报价有误[^]*其他表决不受影响/);
   expect(clerk.complaints).toEqual([]);
   await clerk.close();
 
