@@ -35194,6 +35194,7 @@ components:
       - way
       - state
       - since
+      - voting_over
       properties:
         canvasser:
           type: string
@@ -35208,6 +35209,10 @@ components:
           type: string
           format: date-time
           description: By when the staff are to come or to call. Only in the states `waiting` and `ready`.
+        issued_at:
+          type: string
+          format: date-time
+          description: When the newest paper ballot was handed over or posted. Only for the owner who is signed in, in the state `delivered`.
         poll:
           type: string
           description: The poll's id.
@@ -35223,6 +35228,9 @@ components:
           - sent
           - closed
           - expired
+        voting_over:
+          type: boolean
+          description: Whether the voting has ended or was cancelled.
         way:
           type: string
           enum:

@@ -69,7 +69,8 @@ fn cancelled(server: &Server) -> Open<'_> {
 fn write_released_token(poll: &str, unit: &str, until: i64) -> String {
     let key = digest::digest(&digest::SHA256, b"yepiao/demo/not-a-secret/lookup");
     let parts = [poll, unit, &until.to_string()].map(|part| format!("|{}:{part}", part.len())).concat();
-    let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key.as_ref()), format!("yepiao/keyed/v1|record_pass{parts}").as_bytes());
+    let tag =
+        hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key.as_ref()), format!("yepiao/keyed/v1|record_pass{parts}").as_bytes());
     format!("{unit}.{until}.{}", hex::encode(tag))
 }
 

@@ -449,7 +449,8 @@ fn the_owners_are_told_when_a_public_poll_is_cancelled(server: &Server) {
         let id = poll.chair.post(&polls, &json!({ "title": title, "items": [matter("是否维修屋顶")] })).ok(201)["id"].clone();
         let id = id.as_str().unwrap().to_owned();
         let path = format!("{polls}/{id}");
-        for (step, body) in [("publish-roll", json!({ "roll_version": version })), ("cancel", json!({ "reason": "名册有误" }))] {
+        for (step, body) in [("publish-roll", json!({ "roll_version": version })), ("cancel", json!({ "reason": "名册有误" }))]
+        {
             let request = poll.chair.request("POST", &format!("{path}/{step}"));
             request.header("If-Match", &poll.chair.get(&path).etag()).json(&body).send().ok(200);
         }

@@ -39,7 +39,7 @@ pub(crate) fn authenticate(ctx: &mut Context<'_>, list: &NamedList, secret: &str
     }
 }
 
-/// Like [`load_participation`], with the owner's share. That opens all payers, so it is not done under the list's lock.
+/// Like [`load_participation`], with the owner's share. That may open all payers, so it is not done under the list's lock.
 pub(crate) fn load_with_share(ctx: &mut Context<'_>, list: &NamedList, owner: &Owner) -> Result<Participation> {
     let participation = load_participation(ctx, list, owner)?;
     let share = if participation.is_left_out { None } else { shares::find_share_of(ctx, list, &participation.units)? };

@@ -87,11 +87,9 @@ fn describe_counted(ctx: &mut Context<'_>, community: &Community, backlog: &Back
         (BacklogKind::Claims, _) => {
             (task.waits_since, task.due) = (since, claims::find_earliest_due_day(ctx, &community.id)?);
             if task.due.is_some() {
-                task.hint = [
-                    "有业主要换手机号，请在答应的期限内答复",
-                    "An owner has a new number: answer by the day that was promised",
-                ]
-                .map(str::to_owned);
+                task.hint =
+                    ["有业主要换手机号，请在答应的期限内答复", "An owner has a new number: answer by the day that was promised"]
+                        .map(str::to_owned);
             }
         }
         _ => task.waits_since = since,

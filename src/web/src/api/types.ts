@@ -13319,12 +13319,19 @@ export interface components {
              * @description By when the staff are to come or to call. Only in the states `waiting` and `ready`.
              */
             due?: string;
+            /**
+             * Format: date-time
+             * @description When the newest paper ballot was handed over or posted. Only for the owner who is signed in, in the state `delivered`.
+             */
+            issued_at?: string;
             /** @description The poll's id. */
             poll: string;
             /** Format: date-time */
             since: string;
             /** @enum {string} */
             state: "waiting" | "ready" | "delivered" | "sent" | "closed" | "expired";
+            /** @description Whether the voting has ended or was cancelled. */
+            voting_over: boolean;
             /** @enum {string} */
             way: "slip" | "paper" | "sms" | "post" | "proxy";
         };

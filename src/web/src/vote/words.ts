@@ -77,7 +77,7 @@ export const W = {
 
   casting: said('正在加密并投票，请不要关闭', 'Casting your ballot; do not close this page'),
   castingHow: said('您的选择在这部手机上加密后才送出。', 'Your choices are encrypted on this phone before they are sent.'),
-  steps: [said('签名', 'Signing'), said('送出', 'Sending'), said('核对回执', 'Checking the receipt'), said('查公开记录', 'Checking the public log')],
+  steps: [said('正在签名', 'Signing'), said('正在送出', 'Sending'), said('正在核对回执', 'Checking the receipt'), said('正在查公开记录', 'Checking the public log')],
 
   done: said('已投票，已计入', 'Your vote is recorded'),
   at: said('时间', 'Time'),

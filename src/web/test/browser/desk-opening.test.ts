@@ -93,7 +93,9 @@ it('lists an owner’s request for a new slip, until it is closed', async () => 
 });
 
 it('says on the flat’s page which slip is meant, and what is left to do after replacing it', async () => {
-  await program.ok('POST', `/api/v1/public/polls/${stage.poll}/voter-requests/own`, { body: { unit: { building: '3', stair: '2', room: '101' }, way: 'slip' } });
+  await program.ok('POST', `/api/v1/public/polls/${stage.poll}/voter-requests/own`, {
+    body: { unit: { building: '3', stair: '2', room: '101' }, way: 'slip' },
+  });
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/requests`);
   await page.getByRole('link', { name: '去办理' }).click();
   await page.getByText(/原来的通知单：\s*没有送达记录/).waitFor();
@@ -120,7 +122,10 @@ it('lets a teller replace a paper ballot that never arrived', async () => {
   // The envelope desk opens at its top, although the cursor is in a field below.
   await page.setViewportSize({ width: 1366, height: 300 });
   await page.goto(page.url().replace('roll/3-2-101', `p/${stage.poll}/envelopes`));
-  await page.getByLabel(/扫信封/).and(page.locator(':focus')).waitFor();
+  await page
+    .getByLabel(/扫信封/)
+    .and(page.locator(':focus'))
+    .waitFor();
   expect(await page.evaluate(() => scrollY)).toBe(0);
   expect(complaints).toEqual([]);
   await close();

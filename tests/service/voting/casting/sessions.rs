@@ -221,7 +221,8 @@ fn an_owners_pass_is_neither_a_session_nor_a_second_factor(server: &Server) {
 fn an_objection_to_a_ballot_can_be_added_to_but_not_withdrawn(server: &Server) {
     let open = Open::new(server, 2);
     let pass = Browser::new(server, &open.poll.community).sign_in(&name_owner()["unit"], "业主甲", PHONE);
-    let post = |rest: &str, body: &Value| server.request("POST", &open.path(rest)).header("Yepiao-Secret", &pass).json(body).send();
+    let post =
+        |rest: &str, body: &Value| server.request("POST", &open.path(rest)).header("Yepiao-Secret", &pass).json(body).send();
     let [denial, other] = ["ballot", "notice"].map(|about| {
         let raised = post("objections", &json!({ "about": about, "text": "我没投过" })).ok(201);
         format!("objections/{}/additions", raised["number"])

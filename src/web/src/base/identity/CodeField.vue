@@ -10,6 +10,8 @@ const { inputId, label, wrong, sentAt, isIdNumber } = defineProps<{
   /** A label that is shown. Without it, only screen readers get one. */
   label?: string;
   wrong?: string | undefined;
+  /** The id of a hint that screen readers say with the field. */
+  hintId?: string;
   /** When the last code was sent, by the phone's clock. With it, the field offers another code after a minute. */
   sentAt?: number;
   /** Asks for the last four characters of an ID number instead. */
@@ -66,7 +68,7 @@ watch(
         :inputmode="isIdNumber ? 'text' : 'numeric'"
         :autocomplete="isIdNumber ? 'off' : 'one-time-code'"
         :aria-invalid="wrong ? true : undefined"
-        :aria-describedby="wrong ? `${id}-wrong` : undefined"
+        :aria-describedby="wrong ? `${id}-wrong` : hintId"
         @input="type"
       />
     </div>

@@ -132,7 +132,7 @@ async function submitCode(): Promise<void> {
       <button type="button" class="quiet" @click="goBack">{{ say(T.change) }}</button>
     </p>
     <p v-if="phone === undefined" class="small soft">{{ say(T.onlyIfOnRoll) }}</p>
-    <CodeField v-model="code" :sent-at="fields.sentAt" :wrong="wrong['code']" @again="send(sendAnotherCode)" />
+    <CodeField v-model="code" hint-id="check-typed" :sent-at="fields.sentAt" :wrong="wrong['code']" @again="send(sendAnotherCode)" />
     <SenderNote />
     <FormProblem :problem="wrong['code'] ? undefined : problem" />
     <OutageNote :when="['estate_codes_out']"><slot name="outage" /></OutageNote>

@@ -58,10 +58,12 @@ const linkTo = (screen: string): string =>
 <template>
   <section class="panel other-ways" :aria-labelledby="titleId">
     <h2 :id="titleId">{{ say(T.title) }}</h2>
-    <p v-if="typed" class="small typed">{{ say(T[typed]) }}</p>
+    <p v-if="typed" id="check-typed" class="small typed">{{ say(T[typed]) }}</p>
     <slot />
     <a v-for="{ screen, icon, name, hint } in links" :key="screen" class="go" :href="linkTo(screen)">
-      <AppIcon :icon="icon" /><span class="grow">{{ say(name) }}</span><span v-if="hint" class="soft small">{{ say(hint) }}</span><AppIcon :icon="ChevronRight" />
+      <AppIcon :icon="icon" /><span class="grow">{{ say(name) }}</span><span v-if="hint" class="soft small">{{ say(hint) }}</span><AppIcon
+        :icon="ChevronRight"
+      />
     </a>
   </section>
   <a v-if="helper" class="other-ways-call small" :href="`tel:${helper.phone.replace(/[^+\d]/g, '')}`">{{ say(T.call(helper.name)) }}</a>

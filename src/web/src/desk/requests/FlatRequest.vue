@@ -31,7 +31,10 @@ const T = {
     '不用补通知单。纸质选票只有计票人能发：请计票人登录，在“业主申请”里点这一户的“去办理”。',
     'No new slip is needed. Only tellers give out paper ballots: ask one to sign in and open this flat from the owners’ requests.',
   ),
-  deliverSlip: said('还差一步：新的通知单印好以后，交给这一栋的楼栋长送上门。', 'One step is left: once the new slip is printed, give it to the building’s canvasser.'),
+  deliverSlip: said(
+    '还差一步：新的通知单印好以后，交给这一栋的楼栋长送上门。',
+    'One step is left: once the new slip is printed, give it to the building’s canvasser.',
+  ),
   deliverPaper: said('选票还在您手里的话，请马上送去或寄出。', 'If you still have the ballot, bring or post it at once.'),
   done: said('这个申请办好了。', 'This request is done.'),
   tellers: (names: readonly string[]): Said => said(`计票人：${names.join('、')}`, `Tellers: ${names.join(', ')}`),

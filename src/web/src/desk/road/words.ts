@@ -119,7 +119,10 @@ export const T = {
   ),
   otherSteps: said('退回或取消', 'Go back or cancel'),
   done: said('已完成', 'Done'),
-  announced: said('已经定下投票的时间，业主在网上能看到。纸质的会议公告还要写好、贴出去。', 'The days of the voting are fixed and online. The paper notice is still to be written and hung.'),
+  announced: said(
+    '已经定下投票的时间，业主在网上能看到。纸质的会议公告还要写好、贴出去。',
+    'The days of the voting are fixed and online. The paper notice is still to be written and hung.',
+  ),
   noticeLater: said('做完这一步，还要到“公告与异议”', 'After this step, under “Notices”'),
   noticeFinal: said('核对公告全文，定稿、打印。', 'Read the whole notice, make it final and print it.'),
   noticeHang: said('在每个位置贴好，拍照上传。', 'Hang it in each place, and take a photo there.'),

@@ -7,5 +7,8 @@ import type { Estate } from '../estate.ts';
 export async function loadRequestsOfPhone({ polls }: Estate): Promise<OwnRequest[]> {
   const running = polls.filter(({ state }) => state === 'announced' || state === 'open');
   const kept = await Promise.all(running.map(({ id }) => loadKeptRequests(id)));
-  return kept.flat().map(({ request }) => request).reverse();
+  return kept
+    .flat()
+    .map(({ request }) => request)
+    .reverse();
 }

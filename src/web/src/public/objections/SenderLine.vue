@@ -1,11 +1,20 @@
 <script setup lang="ts">
 /** Says in whose name a statement is sent, and lets that be changed. */
+import { nextTick, useTemplateRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { room } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import type { Sender } from './sender.ts';
 
-defineProps<{ sender: Sender }>();
+const { sender } = defineProps<{ sender: Sender }>();
+const heading = useTemplateRef<HTMLElement>('heading');
+
+/** The pressed button goes away, so the focus moves to what has taken its place. */
+async function choose(id?: string): Promise<void> {
+  sender.choose(id);
+  await nextTick();
+  heading.value?.focus();
+}
 
 const T = {
   fromRoll: said('工作人员能看到您的姓名、房号和名册上的手机号。', 'The staff see your name, your flat and your number on the roll.'),
@@ -19,13 +28,13 @@ const T = {
 
 <template>
   <div v-if="sender.owner" class="field">
-    <b>{{ say(room(sender.owner.unit)) }} <span lang="zh-CN">{{ sender.owner.name }}</span></b>
+    <b ref="heading" tabindex="-1">{{ say(room(sender.owner.unit)) }} <span lang="zh-CN">{{ sender.owner.name }}</span></b>
     <p class="hint">{{ say(T.fromRoll) }}</p>
-    <button type="button" class="quiet" @click="sender.choose()">{{ say(T.notMe) }}</button>
+    <button type="button" class="quiet" @click="choose()">{{ say(T.notMe) }}</button>
   </div>
   <div v-else-if="sender.isTyping" class="field">
-    <p class="hint">{{ say(T.typed) }}</p>
-    <button v-for="{ id, name } in sender.choices" :key="id" type="button" class="quiet" @click="sender.choose(id)">{{
+    <p ref="heading" class="hint" tabindex="-1">{{ say(T.typed) }}</p>
+    <button v-for="{ id, name } in sender.choices" :key="id" type="button" class="quiet" @click="choose(id)">{{
       say(said(`我是${name}，不用填`, `I am ${name}: nothing to enter`))
     }}</button>
   </div>

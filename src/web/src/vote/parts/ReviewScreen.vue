@@ -75,8 +75,8 @@ onBeforeUnmount(() => {
   <p v-if="!ready" class="soft small sealed"><span class="wheel" aria-hidden="true"></span> {{ say(W.sealing) }}</p>
   <div ref="foot" class="foot">
     <button v-if="below > 0" type="button" class="quiet more" @click="showMore">{{ say(T.moreBelow(below)) }}<AppIcon :icon="ChevronDown" /></button>
-    <p class="count centre small">{{ say(rule) }}</p>
-    <button type="button" class="button main" :disabled="!ready" @click="castBallot">{{ say(W.cast) }}</button>
+    <p id="cast-rule" class="count centre small">{{ say(rule) }}</p>
+    <button type="button" class="button main" :disabled="!ready" aria-describedby="cast-rule" @click="castBallot">{{ say(W.cast) }}</button>
   </div>
   <button v-if="state.signed" type="button" class="button" @click="fillInAgain">{{ say(W.fillInAgain) }}</button>
   <details v-else-if="ready" class="fold sealed">
