@@ -1,5 +1,8 @@
 //! Requests for a paper ballot or a new slip.
 
+use diesel::dsl::sql;
+use diesel::sql_types::Bool;
+
 use crate::assembly::course::Phase;
 use crate::store::base::prelude::*;
 use crate::store::base::schema::{poll_voters, polls, voter_requests};
@@ -111,4 +114,27 @@ pub(crate) fn list_open_requests(conn: &mut Connection, poll: &str) -> Result<Ve
     let rows = voter_requests::table.inner_join(poll_voters::table.on(same_voter));
     let rows = rows.filter(voter_requests::poll_id.eq(poll)).filter(voter_requests::ended_at.is_null());
     Ok(rows.order(voter_requests::id).select((VoterRequest::as_select(), VoterSummary::as_select())).load(conn)?)
+}
+
+/// The request is its voter's newest for a slip, and a printed slip was made for it that no delivery has brought yet.
+const AWAITS_DELIVERY_SQL: &str = "(EXISTS (
+    SELECT 1 FROM slips slip
+    WHERE slip.poll_id = voter_requests.poll_id AND slip.number = voter_requests.number AND slip.void_at IS NULL
+    AND slip.sent IS NULL AND slip.issued_at >= voter_requests.ended_at AND NOT EXISTS (
+        SELECT 1 FROM slip_deliveries delivery WHERE delivery.slip_id = slip.id
+        AND NOT EXISTS (SELECT 1 FROM slip_deliveries_taken_back wrong WHERE wrong.delivery_id = delivery.id)
+    )
+) AND NOT EXISTS (
+    SELECT 1 FROM voter_requests later
+    WHERE later.poll_id = voter_requests.poll_id AND later.number = voter_requests.number
+    AND later.wants = voter_requests.wants AND later.asked_at > voter_requests.asked_at
+))";
+
+/// The ended requests of a poll whose new slip may still have to be brought, with their voters' buildings, oldest first.
+pub(crate) fn list_awaiting_delivery(conn: &mut Connection, poll: &str) -> Result<Vec<(VoterRequest, String)>> {
+    let same_voter = poll_voters::poll_id.eq(voter_requests::poll_id).and(poll_voters::number.eq(voter_requests::number));
+    let rows = voter_requests::table.inner_join(poll_voters::table.on(same_voter));
+    let rows = rows.filter(voter_requests::poll_id.eq(poll)).filter(voter_requests::wants.eq(RequestKind::Slip));
+    let rows = rows.filter(sql::<Bool>(AWAITS_DELIVERY_SQL)).order(voter_requests::asked_at);
+    Ok(rows.select((VoterRequest::as_select(), poll_voters::building)).load(conn)?)
 }

@@ -22,7 +22,7 @@ use crate::flows::upkeep::tasks::backlogs::{BacklogKind, PollBacklogs};
 use crate::flows::upkeep::tasks::objections::date_objections;
 use crate::flows::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
 use crate::flows::upkeep::tasks::{days, describe_duty, poll_words as words};
-use crate::flows::voting::casting::requests;
+use crate::flows::voting::casting::{request_states, requests};
 use crate::flows::voting::doors::register;
 use crate::flows::voting::filing::{self, FilingWait};
 use crate::flows::voting::notices::{PostingStatus, RequiredNotice};
@@ -505,6 +505,11 @@ fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<T
         let title = [format!("补登 {count} 户的送达记录"), format!("Deliveries that are not on record: {count}")];
         let hint = ["送到了的请在计票完成以前登记，以后不能再补", "Record those that were made before the count is done"];
         Task { title, hint: hint.map(str::to_owned), button: ["去登记", "Record"], ..task }
+    } else if let Some(promised_at) = request_states::find_promised_delivery(ctx, &facts.counted.access, poll)? {
+        let hint =
+            ["有补发的通知单，答应了业主送到的时间，请先送", "A new slip was promised by a certain time: bring that first"];
+        let promised_day = polls::local_day(poll, promised_at)?;
+        Task { hint: hint.map(str::to_owned), due: Some(due.map_or(promised_day, |due| due.min(promised_day))), ..task }
     } else {
         task.with_due(due)
     });

@@ -16,7 +16,7 @@ use crate::flows::owners::pass::{self, Owner};
 use crate::flows::voting::casting::callbacks;
 use crate::flows::voting::casting::requests::{self, RequestKind, Way, Wish};
 use crate::flows::voting::polls::{self, Poll};
-use crate::flows::{Context, Error, Fault, Result};
+use crate::flows::{CommunityAccess, Context, Error, Fault, Result};
 use crate::store::accounts::membership;
 use crate::store::voting::slip::{self, Slip};
 use crate::store::voting::voter_request::{self, VoterRequest};
@@ -115,6 +115,20 @@ fn load_state(ctx: &mut Context<'_>, poll: &Poll, row: &VoterRequest) -> Result<
     let retractions = slip_delivery::retractions(ctx.conn, &ids)?;
     let delivery = records.iter().rfind(|record| retractions.iter().all(|retraction| retraction.delivery_id != record.id));
     Ok(judge(poll, row, &slips, delivery.map(|record| record.recorded_at)))
+}
+
+/// The earliest time that was promised to an owner in the caller's buildings whose new slip is made and not yet brought.
+pub(in crate::flows) fn find_promised_delivery(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Option<Millis>> {
+    for (row, building) in voter_request::list_awaiting_delivery(ctx.conn, &poll.row.id)? {
+        if access.may_work_in(&building) && load_state(ctx, poll, &row)? == RequestState::Ready {
+            return Ok(Some(requests::due_at(poll, row.asked_at)));
+        }
+    }
+    Ok(None)
 }
 
 /// The name of a canvasser who has this voter's door on their phone.

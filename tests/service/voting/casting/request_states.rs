@@ -102,7 +102,13 @@ fn a_lost_slip_is_followed_from_the_request_to_the_door(server: &Server) {
     replace_slip(&open);
     assert_eq!(follow(&open, &created)["state"], "ready");
     assert_eq!(find_door(&open, &canvasser)["requests"], at_door("ready"));
+    let find_delivery_day = |staff: &Person<'_>| {
+        let tasks = staff.get(&format!("/api/v1/communities/{}/tasks", open.poll.community)).ok(200);
+        find_task(&tasks, "deliveries")["due"].clone()
+    };
+    assert_eq!(find_delivery_day(&canvasser), tomorrow.to_string());
     visit(&open, &canvasser, 2, "in_person");
+    assert_ne!(find_delivery_day(&canvasser), tomorrow.to_string());
     let delivered = follow(&open, &created);
     assert_eq!((&delivered["state"], &delivered["due"]), (&json!("delivered"), &Value::Null));
     assert_eq!(find_door(&open, &canvasser)["requests"], Value::Null);

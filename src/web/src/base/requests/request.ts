@@ -115,15 +115,18 @@ function describeProgress(request: OwnRequest): Progress {
       return {
         tag: said('已送到', 'Delivered'),
         tone: 'good',
-        line: said('投票时，扫送到您家的通知单。投没投过，这里不显示。', 'To vote, scan the slip that was brought. Whether you have voted is not shown here.'),
+        line: said(
+          '投票时，请用微信扫通知单上的二维码。补发过的，旧的那张已经作废。',
+          'To vote, scan the slip that was brought. If it is a new one, the old one is void.',
+        ),
       };
     case 'sent':
       return {
         tag: said('已发短信', 'Sent'),
         tone: 'good',
         line: said(
-          '通知单发到了名册上原来的手机号，请照短信投票。换了号码收不到的，请再申请邮寄或委托。',
-          'It went to the number that was on the roll. Follow the message. If that number is gone, ask again for post or a proxy.',
+          '通知单发到了名册上原来的手机号，请照短信投票；纸质的通知单已经作废。换了号码收不到的，请再申请邮寄或委托。',
+          'It went to the number that was on the roll. Follow the message; the paper slip is void. If that number is gone, ask again for post or a proxy.',
         ),
       };
     case 'closed':

@@ -87,7 +87,10 @@ export const T = {
     '还没有提交。要物业上门的，请勾上“房号”和“联系方式”；不用上门的，直接再点“提交”。',
     'It is not sent yet. If the company has to come, tick flat and phone; otherwise just press “Send” again.',
   ),
-  urgentHint: said('这里的答复可能要等几天。急事请直接找物业。', 'An answer here may take days. If it is urgent, go to the property company directly.'),
+  urgentHint: said(
+    '这里的答复可能要等几天。急事请直接找物业：值班电话一般贴在楼门口，或者问门卫。有危险，打 119。',
+    'An answer here may take days. If it is urgent, call the property company: its number usually hangs at the stair’s door, or ask the gatekeeper. In danger, call 119.',
+  ),
   sendingPhotos: said('正在传照片，请先不要关掉这一页…', 'The photos are being sent; please keep this page open…'),
   seeProgress: said('看进展', 'See its progress'),
   photoFailed: said('问题已经收到，但照片没有传上去。', 'The issue is received, but a photo was not.'),
