@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { BEIJING, DAY } from '../../src/desk/local-time.ts';
 
 /** As built by cargo, or as `YEPIAO_PROGRAM` names it. A debug build shows the pages as they lie in `dist` when it starts. */
 export const programPath = [process.env['YEPIAO_PROGRAM'], fileURLToPath(new URL('../../../../target/debug/yepiao', import.meta.url))].find(
@@ -103,6 +104,12 @@ export class Program {
   /** Lets time pass; at most some 49 days at once. */
   async wait(seconds: number): Promise<void> {
     await this.ok('POST', '/api/test-clock', { body: { seconds: Math.ceil(seconds) } });
+  }
+
+  /** For a test that reads “tomorrow”, or compares two days: skips the last two minutes of a day in Beijing. */
+  async avoidMidnight(): Promise<void> {
+    const left = DAY - (((await this.now()) + BEIJING) % DAY);
+    if (left < 120_000) await this.wait(left / 1000);
   }
 
   /** The service's time, Unix milliseconds. */

@@ -56,6 +56,7 @@ it('a registration outlives the page, and a link of an earlier release still ope
 });
 
 it('an owner whose number is gone goes from the code screen to 换手机号, and the staff confirm it with one button', async () => {
+  await program.avoidMidnight();
   const [room, name] = OWNERS[1];
   const { page, context } = await open(browser, `${program.url}/e/${stage.community}#/me`, SMALL);
   await askForCode(page, { unit: { building: '3', stair: '2', room }, name });

@@ -117,6 +117,7 @@ it('says first to scan again, and finds a ballot by its short code however it is
 });
 
 it('takes a request for a new slip, and says who comes and when, also after a reload', async () => {
+  await program.avoidMidnight();
   const [room] = OWNERS[5];
   await reader.visit('#/vote', USUAL_PHONE, async (page) => {
     await page.getByRole('link', { name: '通知单丢了，或没收到' }).click();
@@ -138,6 +139,7 @@ it('takes a request for a new slip, and says who comes and when, also after a re
 });
 
 it('tells an owner far away with an old number who does what, and the chair whom to call', async () => {
+  await program.avoidMidnight();
   const [room] = OWNERS[4];
   const estate = new Reader(browser, `${program.url}/e/${stage.community}`);
   await estate.sound(['#/away', `#/away/${stage.poll}`, `#/paper/${stage.poll}`], 'ways');
