@@ -247,6 +247,13 @@ fn find_date_concerns(poll: &Poll, history: &History, meeting: Option<Meeting>) 
         .collect())
 }
 
+/// Whether the planned voting begins after the day that the owners' petition allows. False if no plan can be made.
+pub(crate) fn misses_petition_limit(poll: &Poll, history: &History) -> bool {
+    let is_limit = |concern: &Concern| matches!(concern.finding, Finding::PetitionLimit(_));
+    history.petition_limit.is_some()
+        && find_date_concerns(poll, history, None).is_ok_and(|concerns| concerns.iter().any(is_limit))
+}
+
 /// The last day for posting a notice that is due in `phase`.
 pub(crate) fn find_posting_day(poll: &Poll, history: &History, (kind, phase): (Kind, Phase)) -> Result<Option<Date>> {
     let start_date = history.reached.get(&phase).copied();

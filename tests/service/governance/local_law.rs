@@ -345,6 +345,9 @@ fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &
     let supervised = find_task(&read_list(&supervisor, &estate.community), "answer_petition").clone();
     assert!(supervised["due"] == due && supervised["hint"]["zh"].as_str().unwrap().contains("《临时会议》"), "{supervised}");
 
+    let list = read_list(&estate.chair, &estate.community).to_string();
+    assert!(list.contains("以前要开始投票") && !list.contains("赶不上"), "{list}");
+
     // Before the petition's day is given up, the two spare days for hanging the notice are.
     let mut is_hurried = false;
     for _ in 0..10 {
@@ -363,7 +366,7 @@ fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &
     assert!(poll.ends_with(find_answer().as_str().unwrap()));
     assert!(!is_asked(&estate) && duties(&estate.chair).iter().all(|open| open["duty"] != "answer_petition"));
     let list = read_list(&estate.chair, &estate.community).to_string();
-    assert!(list.contains("以前要开始投票"), "the petition's day is named until the announcement: {list}");
+    assert!(list.contains("赶不上业主联名的期限"), "the petition's day is named until the announcement: {list}");
     step("cancel", &json!({ "reason": "事项写错了" }));
     assert!(is_asked(&estate) && find_answer().is_null());
     let again = estate.chair.request("POST", &format!("{poll}/begin-again")).send().ok(201);

@@ -15,7 +15,7 @@ use crate::store::upkeep::task::{self as rows, Cancellation};
 
 /// How long a cancellation causes tasks, in milliseconds. The staff may have told the owners on paper, which no data show.
 const FOLLOW_UP_MS: Millis = 14 * DAY_MS;
-/// The notice of a cancellation has this word, and the poll's title in 《》. The desk's form says so.
+/// The notice of a cancellation has this word, and the poll's title in 《》. The desk's form sees to both.
 const NOTICE_WORD: &str = "取消";
 
 const POST_CANCELLATION: Template = Template {

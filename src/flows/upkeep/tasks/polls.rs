@@ -129,11 +129,12 @@ pub(super) fn list_poll_tasks(
     // The duty ends when the roll is published, but the petition's day can be missed until the voting is announced.
     let awaits_announcement = matches!(poll.phase(), Phase::RollPublished | Phase::Nominating | Phase::CandidatesPublished);
     let petition_limit = facts.history.as_ref().and_then(|history| history.petition_limit).filter(|_| awaits_announcement);
+    let misses_limit = facts.history.as_ref().is_some_and(|history| review::misses_petition_limit(poll, history));
     let finish = |task: Task| {
         let task = task.with_deadline(draft_duty.map(|open_duty| &open_duty.due)).with_poll(poll).offer_to(&roles);
         match (petition_duty, petition_limit) {
-            (Some(open_duty), _) => press_for_petition(task, &open_duty.due, facts.today),
-            (None, Some(limit)) => mention_petition(task, limit, facts.today),
+            (Some(open_duty), _) => press_for_petition(task, &open_duty.due, facts.today, misses_limit),
+            (None, Some(limit)) => mention_petition(task, limit, facts.today, misses_limit),
             (None, None) => task,
         }
     };
@@ -141,17 +142,22 @@ pub(super) fn list_poll_tasks(
 }
 
 /// A petition's day is that of the voting, weeks after the draft's tasks. So it becomes their date only once it has passed.
-fn press_for_petition(task: Task, due: &Ruled<Date>, today: Date) -> Task {
+fn press_for_petition(task: Task, due: &Ruled<Date>, today: Date, misses_limit: bool) -> Task {
     if due.value < today {
         return task.with_deadline(Some(due));
     }
-    mention_petition(task, due.value, today).with_stakes(Stakes::High)
+    mention_petition(task, due.value, today, misses_limit).with_stakes(Stakes::High)
 }
 
 /// Adds the day by which the voting has to begin. A task without stakes of its own becomes pressing.
-fn mention_petition(mut task: Task, limit: Date, today: Date) -> Task {
+fn mention_petition(mut task: Task, limit: Date, today: Date, misses_limit: bool) -> Task {
     let words = if limit < today {
         ["按业主的联名，{}以前就该开始投票，请尽快办", "For the owners' petition, voting had to begin by {}: do this soon"]
+    } else if misses_limit {
+        [
+            "照现在的日程，赶不上业主联名的期限（{}）：请尽快办，并向业主和街道说明",
+            "As planned, voting begins after {}, the petition's limit: do this soon, and tell the owners and the street office",
+        ]
     } else {
         ["按业主的联名，{}以前要开始投票，请尽快办", "For the owners' petition, voting has to begin by {}: do this soon"]
     };

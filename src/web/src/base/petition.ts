@@ -64,8 +64,9 @@ export function describeThreshold(threshold: Petition['threshold']): Said {
 }
 
 /** Says who must act on a petition that was handed in, and by when. */
-export function describeDue({ kind }: Petition, day: string): Said {
+export function describeDue({ kind, answering_poll: poll }: Petition, day: string): Said {
   const { zh, en } = dayNamed(day);
+  if (poll) return said(`投票最晚应在 ${zh}开始。`, `The voting is to begin by ${en}.`);
   return kind === 'first_meeting'
     ? said(`请街道在 ${zh}以前（含当天）组建筹备组。`, `The subdistrict office is to form a preparatory group by ${en}.`)
     : said(

@@ -112,6 +112,10 @@ itOn('SQLite', 'accounts go from the desk to the phone, and a file with personal
   await page.getByText('已有更正').waitFor();
   await page.goto(`${program.url}/desk#/c/${estate.community}/board/new?cancelled=${poll}`);
   await expect.poll(() => page.getByLabel('正文').inputValue()).toMatch(/《更换门禁》已经取消[^]*报价有误[^]*其他表决不受影响/);
+  await page.getByLabel('标题').fill('门禁不换了');
+  await page.getByLabel('正文').fill('报价有误，以后再说。');
+  await page.locator('form .button.main').click();
+  await page.getByRole('dialog').getByText('《更换门禁》已经取消。').waitFor();
   expect(clerk.complaints).toEqual([]);
   await clerk.close();
 

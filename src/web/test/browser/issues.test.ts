@@ -200,7 +200,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   const again = await owner.context.newPage();
   await again.goto(`${program.url}${estate.page}#/issues`);
   await again.getByRole('heading', { name: '我提的' }).waitFor();
-  await again.getByText('0 件在办，1 件已办结').waitFor();
+  await again.getByText('0 件还没办完，1 件已办结').waitFor();
   await inspectPhone(again, 'list');
   await again.getByRole('link', { name: /3 栋屋顶漏水.*物业：已修好，住户已验收。.*已办结/ }).click();
   await again.getByText('已提交业主大会表决').waitFor();

@@ -140,7 +140,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   expect(await isInSight(neighbour, neighbour.getByLabel('业主姓名'))).toBe(true);
   // A mistyped name gets no code. No way that is offered then would tell the committee of the petition.
   await askForCode(neighbour, { ...estate.findOwner('5', '201'), name: '路人甲' });
-  expect(await readOtherWays(neighbour)).toMatch(/^收不到？\s+先核对房号、姓名.*\s+.*找发起人在纸上签名.*\s+换手机号\s+这次用不上\s*$/);
+  expect(await readOtherWays(neighbour)).toMatch(/^收不到？\s+先核对房号、姓名.*\s+.*找发起人在纸上签名.*\s+换手机号\s+下次才生效\s*$/);
   await shoot(neighbour, 'petition-no-code');
   await tap(neighbour, '修改');
   await proveOwner(neighbour, program, estate.findOwner('5', '201'), { button: '确定签名' });

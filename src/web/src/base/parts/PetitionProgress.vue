@@ -84,7 +84,8 @@ const isPast = (day: string): boolean => serviceNow() > Date.parse(`${day}T23:59
   <p class="small">{{ say(thresholdText) }}<br /><span class="soft" lang="zh-CN">{{ petition.threshold.citation.source }}</span></p>
   <p v-if="!petition.has_roll" class="panel warn small">{{ say(T.uncheckedNote) }}</p>
   <p v-if="petition.due">
-    <b>{{ say(describeDue(petition, petition.due.day)) }}</b> <b v-if="isPast(petition.due.day)" class="is-warn">{{ say(T.isPast) }}</b><br />
+    <b>{{ say(describeDue(petition, petition.due.day)) }}</b>{{ ' '
+    }}<b v-if="!petition.answering_poll && isPast(petition.due.day)" class="is-warn">{{ say(T.isPast) }}</b><br />
     <span v-if="petition.due.citation.basis === 'A'" class="soft small">{{
       say(DEFAULT_PERIOD_NOTES[petition.kind === 'first_meeting' ? 'form_group' : 'answer_petition'])
     }}</span>

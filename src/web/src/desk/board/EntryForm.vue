@@ -83,6 +83,11 @@ async function prefillCancellation(poll: string): Promise<void> {
   if (fields.title || fields.text) return;
   [fields.kind, fields.title, fields.text] = ['notice', T.cancelledTitle(own.title).zh, T.cancelledText(own.title, own.cancelled).zh];
 }
+/** The service knows the notice by the poll's title and the word for “cancelled”. Owners need both too. */
+function nameCancelledPoll(poll: string): void {
+  const written = `${fields.title}\n${fields.text}`;
+  if (!written.includes(`《${poll}》`) || !written.includes(T.cancelledWord.zh)) fields.text = `${fields.text.trimEnd()}\n${T.isCancelled(poll).zh}`;
+}
 // Without the poll, the form stays empty and can still be written.
 if (typeof cancelled === 'string' && !entryToCorrect) prefillCancellation(cancelled).catch(() => undefined);
 const adoptedRules = entryToCorrect ? undefined : defaults.adopted_rules;
@@ -132,6 +137,7 @@ const preview = (): Promise<void> =>
     const errors = Object.entries(validateEntry(fields, repair.value, lastAccounts, toLocal(new Date(serviceNow()).toISOString()).day));
     const fieldErrors = errors.map(([field, message]) => ({ pointer: `/${field}`, detail: say(message) }));
     if (fieldErrors.length > 0) throw new Refused('fields', say(FORM.fix), 422, 0, '', fieldErrors);
+    if (cancelledPoll.value) nameCancelledPoll(cancelledPoll.value);
     const words = { text: `${fields.title}\n${fields.text}` };
     const found = await read(api.POST('/api/v1/communities/{community}/board/preview', { params: { path: { community } }, body: words }));
     personalNumbers.value = found.numbers;
@@ -159,7 +165,7 @@ const post = (): Promise<void> =>
       <p :id="`${id}-hint`" class="hint">{{ say(KIND_HINTS[fields.kind]) }}</p>
     </div>
     <TextField v-model="fields.title" :label="say(T.title)" :wrong="wrong['title']" />
-    <p v-if="cancelledPoll" class="panel">{{ say(T.cancelledWords(cancelledPoll)) }}</p>
+    <p v-if="cancelledPoll" class="panel">{{ say(T.cancelledNote) }}</p>
     <p v-if="fields.text === adoptedRules?.text" class="panel">{{ say(T.rulesFilledIn) }}</p>
     <p v-if="mayBeContract" class="panel warn"
       >{{ say(T.maybeContract) }} <button type="button" class="small-button" @click="fields.kind = 'service_contract'">{{ say(T.makeContract) }}</button></p

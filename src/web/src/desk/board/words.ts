@@ -65,11 +65,12 @@ export const T = {
       `《${poll}》已经取消。\n取消的原因：${reason}\n这次表决不再进行；如果您收到了这次表决的投票通知单或选票，它们已经作废；如果已经投票，票不再计入。其他表决不受影响。重新表决的，另行公告。`,
       `“${poll}” is cancelled.\nReason: ${reason}\nIts slips and ballots are void and not counted; other votes are not affected. A new vote would be announced.`,
     ),
-  cancelledWords: (poll: string): Said =>
-    said(
-      `通知可以改，但标题或正文里要有“取消”和“《${poll}》”，书名号也要留着。不然，这件待办不会消失。`,
-      `You may edit the notice, but its title or text must keep the draft’s Chinese word for “cancelled”, and “${poll}” in its brackets. Otherwise the task stays.`,
-    ),
+  cancelledWord: said('取消', 'cancelled'),
+  isCancelled: (poll: string): Said => said(`《${poll}》已经取消。`, `“${poll}” is cancelled.`),
+  cancelledNote: said(
+    '可以改成自己的话。没有写明取消的是哪次表决，系统会在末尾补一句。',
+    'You may use your own words. If they do not say which vote is cancelled, a sentence is added at the end.',
+  ),
   rulesFilledIn: said(
     '已经填好业主大会通过的文本。表决时有附件的，请一并添加；只改了几条的，请换成改好的全文。',
     'The adopted text is filled in. Add its annexes, if it had any. If it only amends the rules, put in the whole amended text.',

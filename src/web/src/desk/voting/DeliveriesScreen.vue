@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** 通知单送达: which slips are still to be delivered, and noting one that was. */
-import { computed, reactive, ref } from 'vue';
+import { computed, reactive, ref, useTemplateRef } from 'vue';
 import { ask, asRefused, type RowOf, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { randomKey } from '../../base/form.ts';
@@ -45,9 +45,10 @@ const states = computed(() => [
 const stateOf = ({ state }: RowOf<'/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list'>): string => say(SLIPS[state]);
 /** Counts the changes, so that the list is read again after each. */
 const changes = ref(0);
+const doors = useTemplateRef<{ reload(): Promise<void> }>('doors');
 async function refresh(): Promise<void> {
   changes.value += 1;
-  await Promise.all([stairs.again(), undelivered.again(), loadWork()]);
+  await Promise.all([stairs.again(), undelivered.again(), doors.value?.reload(), loadWork()]);
 }
 
 const [serial, how] = [ref(''), ref<Schema<'HandedHow'> | ''>('in_person')];
@@ -102,7 +103,7 @@ function record(): void {
         <PrintLink v-if="prints" :community="community" :poll="poll" />
       </section>
       <div class="grid" :class="{ halves: delivers }">
-        <DoorsPart :community="community" :poll="poll" :has-ended="hasEnded" @changed="refresh" />
+        <DoorsPart ref="doors" :community="community" :poll="poll" :has-ended="hasEnded" @changed="refresh" />
         <form v-if="delivers" class="card" @submit.prevent="record">
           <h2>{{ say(T.byHand) }}</h2>
           <TextField v-model="serial" :label="say(T.serial)" :hint="say(T.neverScan)" :most="16" />

@@ -27,6 +27,7 @@ const { community, poll } = defineProps<{ community: string; poll: string /** Wh
 const emit = defineEmits<{ changed: [] }>();
 const path = { community, poll };
 const asked = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path } })));
+defineExpose({ reload: () => asked.again() });
 const [place, router] = [usePlace(), useRouter()];
 const roles = computed(() => rolesIn(place.community.value));
 const seesOwners = computed(() => roles.value.some((role) => ['chair', 'member', 'supervisor', 'canvasser'].includes(role)));
@@ -61,7 +62,6 @@ const setRule = (event: Event): Promise<void> =>
 const withdraw = (visit: string): Promise<void> =>
   send(async () => {
     await api.POST('/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back', { params: { path: { ...path, visit } } });
-    await asked.again();
     emit('changed');
   });
 const savePhoto = (door: Door, visit: string): Promise<void> =>

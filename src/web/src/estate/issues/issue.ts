@@ -29,7 +29,7 @@ export function describeState({ state, list, overdue, past_first_due: isPastFirs
 }
 
 export const describeIssueCounts = ({ open, closed }: Schema<'IssueFigures'>): Said =>
-  said(`${open} 件在办，${closed} 件已办结`, `${open} in hand, ${closed} closed`);
+  said(`${open} 件还没办完，${closed} 件已办结`, `${open} open, ${closed} closed`);
 
 export function describeObjectionCounts({ open, closed, withdrawn }: Schema<'IssueFigures'>): Said {
   const total = open + closed;

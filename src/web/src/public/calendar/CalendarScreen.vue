@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** Legal periods, whether they were kept, and every step the poll took with the reason given. */
+import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { json } from '../../base/api.ts';
 import { say } from '../../base/lang.ts';
@@ -10,6 +11,8 @@ import { now, path, type Poll } from '../poll.ts';
 import { reached, type Stop } from '../states.ts';
 
 const { poll } = defineProps<{ poll: Poll }>();
+/** Then its periods no longer run. What was published and when stands among the steps. */
+const isCancelled = computed(() => poll.state === 'cancelled');
 type Step = RowOf<'/api/v1/public/polls/{poll}/steps'>;
 const steps = (cursor: string | undefined): Promise<Page<Step>> => json(path(`steps${query({ cursor, limit: 200 })}`));
 
@@ -90,7 +93,7 @@ const nameOf = (name: string): Said => poll.periods.find(({ period }) => period 
 </script>
 
 <template>
-  <section v-if="poll.meeting" class="card" aria-labelledby="voting">
+  <section v-if="poll.meeting && !isCancelled" class="card" aria-labelledby="voting">
     <h2 id="voting">{{ say(W.voting) }}</h2>
     <dl class="facts">
       <dt>{{ say(W.opens) }}</dt>
@@ -100,7 +103,7 @@ const nameOf = (name: string): Said => poll.periods.find(({ period }) => period 
     </dl>
   </section>
 
-  <section class="card" aria-labelledby="periods">
+  <section v-if="!isCancelled" class="card" aria-labelledby="periods">
     <h2 id="periods">{{ say(W.periods) }}</h2>
     <p v-if="poll.periods.length === 0">{{ say(W.none) }}</p>
     <ul v-else class="history">

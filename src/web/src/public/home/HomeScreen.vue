@@ -93,7 +93,7 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
       <p v-if="poll.text" class="text" lang="zh-CN">{{ poll.text }}</p>
       <p v-if="result.value">{{ say(meaning) }}</p>
     </FoldPart>
-    <HelperPart v-if="!reached(poll, 'final')" :contact="poll.contact" />
+    <HelperPart v-if="!reached(poll, 'final')" :contact="isCancelled && poll.contact ? { ...poll.contact, boxes: [] } : poll.contact" />
     <p v-if="!isCancelled && !reached(poll, 'closed')" class="small soft">{{ say(W.help) }}</p>
   </div>
 

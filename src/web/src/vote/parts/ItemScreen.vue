@@ -82,8 +82,8 @@ function chooseMore(): void {
 </script>
 
 <template>
-  <TitleLine :aria-describedby="isBrief ? 'brief' : undefined" :name="say(W.step(state.item + 1, state.asks.length))"><span lang="zh-CN">{{ ask.title }}</span></TitleLine>
-  <p v-if="ask.kind === 'committee'" class="small soft last">{{ lang === 'zh' ? `共 ${ask.candidates.length} 人，最多选 ${max} 人` : `${ask.candidates.length} candidates; choose at most ${max}` }}</p>
+  <TitleLine :aria-describedby="ask.kind === 'committee' ? 'limit' : isBrief ? 'brief' : undefined" :name="say(W.step(state.item + 1, state.asks.length))"><span lang="zh-CN">{{ ask.title }}</span></TitleLine>
+  <p v-if="ask.kind === 'committee'" id="limit" class="small soft last">{{ lang === 'zh' ? `共 ${ask.candidates.length} 人，最多选 ${max} 人` : `${ask.candidates.length} candidates; choose at most ${max}` }}</p>
   <p v-if="ask.kind === 'choice'" class="small soft last">{{ say(T.onlyOne) }}</p>
   <p v-if="lang === 'en'" class="soft small last">{{ say(T.original) }}</p>
   <p v-if="isBrief" id="brief" class="brief small text" lang="zh-CN">{{ ask.text }}</p>
