@@ -59,8 +59,11 @@ const input = computed(() => ({ community, poll, version, next, reasons: given.v
 /** A step that needs a reason can be tried once there is one. */
 const explained = computed(() => named.value.every((name) => given.value[name]) && (!unanswered.value || input.value.reason !== ''));
 const complete = computed(() => explained.value && (next.action !== 'announce' || (opens.value !== '' && closes.value !== '')));
-/** What is wrong is said when the step itself is taken, at its field. */
-const preview = ask(async () => (complete.value ? previewStep(input.value).catch(() => undefined) : undefined));
+const preview = ask(async () => (complete.value ? previewStep(input.value) : undefined));
+/** Not that of earlier input, if the newest attempt has failed. */
+const tried = computed(() => (preview.problem ? undefined : preview.value));
+/** Stands in the notice's place, until the step itself is refused and says it at its field. */
+const refusal = computed(() => (problem.value ? undefined : (preview.problem?.fields[0]?.detail ?? preview.problem?.message)));
 
 // The preview follows the typing. If it waited until the field is left, a press on the button would only fetch it.
 const TYPING_PAUSE_MS = 500;
@@ -79,14 +82,15 @@ function refreshSoon(): void {
 watch(() => JSON.stringify([given.value, input.value.reason, opens.value, closes.value]), refreshSoon, { flush: 'sync' });
 onBeforeUnmount(() => clearTimeout(timer));
 
-const notice = computed(() => preview.value?.notice);
+const notice = computed(() => tried.value?.notice);
 
-const warnings = computed(() => preview.value?.warnings ?? road.warnings);
+// The road's warning about a petition is about the proposed days, not about those that were typed.
+const warnings = computed(() => tried.value?.warnings ?? road.warnings.filter(({ code }) => code !== 'petition_limit' || !preview.problem));
 const against = computed(() => warnings.value.filter((one) => speaksAgainst(one, next.action)));
 const isSettled = ref(false);
 const isNoteShown = ref(false);
 const awaitsNote = computed(() => next.action === 'publish_result' && !isNoteShown.value);
-const lastDayToPost = computed(() => (next.action === 'announce' ? preview.value?.plan.find(({ state }) => state === 'announced')?.post_by : undefined));
+const lastDayToPost = computed(() => (next.action === 'announce' ? tried.value?.plan.find(({ state }) => state === 'announced')?.post_by : undefined));
 
 const take = (): Promise<void> =>
   send(async () => {
@@ -115,7 +119,7 @@ const take = (): Promise<void> =>
               <TimeField v-model="opens" :label="say(T.opens)" :wrong="wrong['opens']" />
               <TimeField v-model="closes" :label="say(T.closes)" :wrong="wrong['closes']" ends />
             </div>
-            <VotingDays :plan="preview.value?.plan ?? []" />
+            <VotingDays :plan="tried?.plan ?? []" />
           </template>
           <TextField
             v-for="name in named"
@@ -144,8 +148,8 @@ const take = (): Promise<void> =>
         <section v-if="hasNotice(next.action)" class="step-preview">
           <h3>{{ say(W.noticePreview) }}</h3>
           <p v-if="hasOffers && next.action === 'announce'" class="panel warn">{{ say(T.offersDrawn) }}</p>
-          <NoticeText v-if="notice" :kind="preview.value?.kind ?? ''" :parts="notice" :relayed-by="preview.value?.relayed_by" />
-          <p v-else-if="!preview.waiting" class="empty">{{ say(T.noticeWhen) }}</p>
+          <NoticeText v-if="notice" :kind="tried?.kind ?? ''" :parts="notice" :relayed-by="tried?.relayed_by" />
+          <p v-else-if="!preview.waiting" class="empty">{{ refusal ?? say(T.noticeWhen) }}</p>
         </section>
       </div>
       <div class="actions">

@@ -3,7 +3,7 @@ import { said, type Said } from '../../audit/said.ts';
 
 export const W = {
   none: said('还没有公告。', 'There is no notice yet.'),
-  intro: said('这些就是贴在公告栏上的公告，一字不差。', 'These are the notices that hang on the board, word for word.'),
+  intro: said('这是这次表决定稿张贴的公告，一字不差。', 'These are this vote’s final notices, word for word as they hang.'),
   chinese: said('', 'Notices are in Chinese: they hang on a board in China.'),
   printedCode: said('二维码印在贴出来的公告上。您已经在网站上了，不用再扫。', 'The QR code is on the paper notice. You are on the site already, and need not scan it.'),
   hung: said('张贴情况', 'How it hung'),
