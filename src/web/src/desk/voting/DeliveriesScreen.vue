@@ -45,21 +45,21 @@ const states = computed(() => [
 const stateOf = ({ state }: RowOf<'/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list'>): string => say(SLIPS[state]);
 /** Counts the changes, so that the list is read again after each. */
 const changes = ref(0);
-const doors = useTemplateRef<{ reload(): Promise<void> }>('doors');
+const doors = useTemplateRef<{ reload(): Promise<void>; shows(flat: string): boolean }>('doors');
 async function refresh(): Promise<void> {
   changes.value += 1;
-  await Promise.all([stairs.again(), undelivered.again(), doors.value?.reload(), loadWork()]);
+  await Promise.all([stairs.again(), undelivered.again(), loadWork()]);
 }
 
 const [serial, how] = [ref(''), ref<Schema<'HandedHow'> | ''>('in_person')];
 const ways = computed(() => (['in_person', 'household', 'letterbox', 'post'] as const).map((value) => ({ value, name: say(HANDED[value]) })));
-const takeBack = (delivery: string): Promise<void> =>
-  api
-    .POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back', {
-      params: { path: { ...path, delivery } },
-      body: { because: 'other' },
-    })
-    .then(refresh);
+async function takeBack(delivery: string): Promise<void> {
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/slips/deliveries/{delivery}/take-back', {
+    params: { path: { ...path, delivery } },
+    body: { because: 'other' },
+  });
+  await Promise.all([refresh(), doors.value?.reload()]);
+}
 
 /** Why each serial was refused, until it is recorded. */
 const missed = reactive(new Map<string, string>());
@@ -70,6 +70,8 @@ async function send(body: { serial: string; how: Schema<'HandedHow'> }): Promise
     missed.delete(body.serial);
     tell(labelled(T.handed, `${say(room(address))} ${name}`), () => takeBack(id));
     void refresh();
+    // The doors are those of the whole estate, too many to read again for each slip of a stack.
+    if (doors.value?.shows(room(address).zh)) void doors.value.reload();
   } catch (reason) {
     const { fields, message } = asRefused(reason);
     quiet();

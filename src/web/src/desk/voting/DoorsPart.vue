@@ -27,7 +27,6 @@ const { community, poll } = defineProps<{ community: string; poll: string /** Wh
 const emit = defineEmits<{ changed: [] }>();
 const path = { community, poll };
 const asked = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/doors', { params: { path } })));
-defineExpose({ reload: () => asked.again() });
 const [place, router] = [usePlace(), useRouter()];
 const roles = computed(() => rolesIn(place.community.value));
 const seesOwners = computed(() => roles.value.some((role) => ['chair', 'member', 'supervisor', 'canvasser'].includes(role)));
@@ -38,6 +37,7 @@ const chosen = ref(0);
 const stairs = computed(() => groupByStair(asked.value?.doors ?? []));
 const stair = computed(() => stairs.value.find(([first]) => first.number === chosen.value));
 const rows = computed(() => stair.value?.filter(({ visits }) => visits.length > 0) ?? asked.value?.doors.filter(needsCare) ?? []);
+defineExpose({ reload: () => asked.again(), shows: (flat: string): boolean => rows.value.some((door) => room(door).zh === flat) });
 
 const sheet = shallowRef<{ html: string; name: Said }>();
 const { sending, problem, send } = useForm();
@@ -62,6 +62,7 @@ const setRule = (event: Event): Promise<void> =>
 const withdraw = (visit: string): Promise<void> =>
   send(async () => {
     await api.POST('/api/v1/communities/{community}/polls/{poll}/visits/{visit}/take-back', { params: { path: { ...path, visit } } });
+    await asked.again();
     emit('changed');
   });
 const savePhoto = (door: Door, visit: string): Promise<void> =>
