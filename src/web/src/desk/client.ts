@@ -4,8 +4,8 @@
  */
 import createClient from 'openapi-fetch';
 import type { paths } from '../api/types.ts';
-import { offline, refused } from '../base/api.ts';
-import { tag } from '../base/lang.ts';
+import { offline, refused, type Refused } from '../base/api.ts';
+import { tag, wording } from '../base/lang.ts';
 import { noticeClock } from '../base/service.ts';
 import { bearer, renew, signedInAgain } from './session.ts';
 import { counted } from './waiting.ts';
@@ -19,6 +19,17 @@ async function once(request: Request): Promise<Response> {
   return response;
 }
 
+/** A refused step or file has a general title. Its detail says what is wrong with it, unless its fields do. */
+async function explainRefusal(response: Response): Promise<Refused> {
+  const { detail } = (await response
+    .clone()
+    .json()
+    .catch(() => ({}))) as { detail?: unknown };
+  const refusal = await refused(response);
+  if (typeof detail === 'string' && [409, 422].includes(response.status) && refusal.fields.length === 0) refusal.message = wording.adapt(detail);
+  return refusal;
+}
+
 async function send(request: Request): Promise<Response> {
   const changes = request.method !== 'GET';
   let response = await counted(changes, once(request));
@@ -27,7 +38,7 @@ async function send(request: Request): Promise<Response> {
     if (!(await renew())) await signedInAgain();
     response = await counted(changes, once(request));
   }
-  if (!response.ok) throw await refused(response);
+  if (!response.ok) throw await explainRefusal(response);
   return response;
 }
 

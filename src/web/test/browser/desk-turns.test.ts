@@ -103,6 +103,19 @@ it('今天 lists the tasks of every draft, and offers nothing that cannot be use
   await close();
 });
 
+it('a first day of voting that is too early is explained in the place of the notice', async () => {
+  const own = await Stage.new(program, [], [{ type: 'matter', subject: 'other_major', title: '是否更换门禁', text: '费用从公共收益支出。' }]);
+  await own.publishRoll();
+  const { page, close } = await sitDown(browser, program, own.chair, `/c/${own.community}/p/${own.poll}`);
+  await page.getByRole('button', { name: /发布会议公告$/ }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('textbox', { name: /名册/ }).fill('街道同意');
+  await dialog.locator('.paper').waitFor();
+  await dialog.getByLabel('投票开始', { exact: true }).last().fill('2026-01-05');
+  await expect.poll(() => dialog.locator('.step-preview .empty').allInnerTexts()).toEqual([expect.stringMatching(/公告.*才满|时间已经过了/)]);
+  await close();
+});
+
 /** Of the last two stories: links of the terminal are too old once time has passed. */
 let stage: Stage;
 
