@@ -1,6 +1,6 @@
 /** What the form of the accounts finds before the service is asked. */
 import { expect, it } from 'vitest';
-import { initialFields, toRequestBody, validateEntry, type Fields } from '../src/desk/board/fields.ts';
+import { initialFields, namePeriod, toRequestBody, validateEntry, type Fields } from '../src/desk/board/fields.ts';
 
 const LAST = {
   entry: 'e',
@@ -46,4 +46,9 @@ it('a final sum above the vote is sent once it is confirmed', () => {
 it('earlier accounts need not continue the last ones, and other entries need only an orderly period', () => {
   expect(listWrong({ from: '2024-01-01', until: '2024-12-31', opening: 0 })).toEqual([]);
   expect(listWrong({ kind: 'contract', from: '2027-01-02', until: '2027-01-01', annexes: [] })).toEqual(['period/until']);
+});
+
+it('a title names the months of its period', () => {
+  const titles = [namePeriod('2026-01-01', '2026-06-30'), namePeriod('2025-10-01', '2026-03-31'), namePeriod('2026-02-01', '2026-02-28')];
+  expect(titles).toEqual(['2026年1月至6月', '2025年10月至2026年3月', '2026年2月']);
 });

@@ -29,7 +29,7 @@ import NoticeText from '../parts/NoticeText.vue';
 import { tell } from '../told.ts';
 import { loadWork, usePlace } from '../work.ts';
 import './board.css';
-import { initialAccounts, initialFields, computeClosing, validateEntry, toRequestBody, toRepairKey, type Defaults } from './fields.ts';
+import { initialAccounts, initialFields, computeClosing, namePeriod, validateEntry, toRequestBody, toRepairKey, type Defaults } from './fields.ts';
 import { toNoticeParts, toSignature } from './paper.ts';
 import { CONTRACT_WORDS, KIND_HINTS, T } from './words.ts';
 
@@ -65,13 +65,19 @@ watch(isAccounts, () => {
   else for (const end of PERIOD_ENDS) if (fields[end] === defaultAccounts[end]) fields[end] = '';
 });
 
+const accountsTitle = computed(() => T.accountsTitle(fields.from && fields.until ? namePeriod(fields.from, fields.until) : '').zh);
+// A title that nobody has changed follows the period, so that it never names another one.
+watch(accountsTitle, (title, earlier) => {
+  if (fields.title === earlier) fields.title = title;
+});
+
 const taskKind = (Object.keys(KINDS) as EntryKind[]).find((kind) => kind === linkedKind);
 if (taskKind && !entryToCorrect) {
   fields.kind = taskKind;
   if (taskKind === 'service_contract') fields.title ||= T.contractTitle(typeof company === 'string' ? company : '').zh;
   if (taskKind === 'accounts') {
-    fields.title ||= T.accountsTitle.zh;
     prefillAccountFields();
+    fields.title ||= accountsTitle.value;
   }
 }
 /** The title of the poll whose cancellation is to be told. */

@@ -1,5 +1,5 @@
 /** The form for a board entry: its initial values, its validation and its request body. */
-import type { Said } from '../../audit/said.ts';
+import { said, type Said } from '../../audit/said.ts';
 import type { Annex } from '../../base/annex.ts';
 import type { Schema } from '../../base/asked.ts';
 import type { Accounts, BoardEntry, EntryKind } from '../../base/board.ts';
@@ -49,6 +49,14 @@ export function initialFields({ signer, street_signature: street }: Defaults, en
     finalSum: settlement?.final_sum ?? null,
     isAboveVote: false,
   };
+}
+
+/** Names a period of days (`YYYY-MM-DD`) by its months, for a title. Titles are in Chinese. */
+export function namePeriod(from: string, until: string): string {
+  const nameMonth = (day: string): Said => said(`${day.slice(0, 4)}年${Number(day.slice(5, 7))}月`, `${day.slice(5, 7)}/${day.slice(0, 4)}`);
+  const [first, last] = [nameMonth(from), nameMonth(until)];
+  if (first.zh === last.zh) return first.zh;
+  return said(`${first.zh}至${from.slice(0, 4) === until.slice(0, 4) ? last.zh.slice(5) : last.zh}`, `${first.en} to ${last.en}`).zh;
 }
 
 /** Proposes the period that is due. It starts the day after the previous accounts end, and opens with their closing balance. */

@@ -75,7 +75,7 @@ export const T = {
     '已经填好业主大会通过的文本。表决时有附件的，请一并添加；只改了几条的，请换成改好的全文。',
     'The adopted text is filled in. Add its annexes, if it had any. If it only amends the rules, put in the whole amended text.',
   ),
-  accountsTitle: said('公共收益收支情况', 'Accounts of the common income'),
+  accountsTitle: (period: string): Said => said(`${period}公共收益收支情况`, `Accounts of the common income, ${period}`),
   uncoveredPeriod: ({ zh, en }: Said): Said =>
     said(
       `${zh}的账目也该公布，但不在这一份里。请把开始日期改早，或者另发一份。`,
