@@ -411,7 +411,7 @@ it('says why a poll was cancelled', async () => {
     expect(await text(page)).toContain('街道要求重新筹备');
     expect(await page.locator('.ways .go .grow').allTextContents()).not.toContain('公开记录');
   });
-  await visit('#/calendar', PHONE, async (page) => expect(await text(page)).not.toContain('开始的当天不算'));
+  await visit('#/calendar', PHONE, async (page) => expect(await text(page)).toContain('取消以前的期限（已作废）'));
   // The board leads straight to its notices.
   await visit('#/notices', PHONE, async (page) => expect(await text(page)).toContain('这次表决已经取消'));
 });

@@ -11,13 +11,15 @@ import { now, path, type Poll } from '../poll.ts';
 import { reached, type Stop } from '../states.ts';
 
 const { poll } = defineProps<{ poll: Poll }>();
-/** Then its periods no longer run. What was published and when stands among the steps. */
+/** Its days stay in sight as evidence, but no longer hold. */
 const isCancelled = computed(() => poll.state === 'cancelled');
 type Step = RowOf<'/api/v1/public/polls/{poll}/steps'>;
 const steps = (cursor: string | undefined): Promise<Page<Step>> => json(path(`steps${query({ cursor, limit: 200 })}`));
 
 const W = {
   voting: said('投票时间', 'The voting'),
+  voidVoting: said('原定的投票时间（已作废）', 'The voting as it was planned (void)'),
+  voidPeriods: said('取消以前的期限（已作废）', 'Periods before the cancellation (void)'),
   opens: said('开始', 'begins'),
   closes: said('截止', 'ends'),
   periods: said('法定期限', 'Legal periods'),
@@ -93,8 +95,8 @@ const nameOf = (name: string): Said => poll.periods.find(({ period }) => period 
 </script>
 
 <template>
-  <section v-if="poll.meeting && !isCancelled" class="card" aria-labelledby="voting">
-    <h2 id="voting">{{ say(W.voting) }}</h2>
+  <section v-if="poll.meeting" class="card" aria-labelledby="voting">
+    <h2 id="voting">{{ say(isCancelled ? W.voidVoting : W.voting) }}</h2>
     <dl class="facts">
       <dt>{{ say(W.opens) }}</dt>
       <dd>{{ say(moment(poll.meeting.opens)) }}</dd>
@@ -103,14 +105,14 @@ const nameOf = (name: string): Said => poll.periods.find(({ period }) => period 
     </dl>
   </section>
 
-  <section v-if="!isCancelled" class="card" aria-labelledby="periods">
-    <h2 id="periods">{{ say(W.periods) }}</h2>
+  <section v-if="!isCancelled || poll.periods.length > 0" class="card" aria-labelledby="periods">
+    <h2 id="periods">{{ say(isCancelled ? W.voidPeriods : W.periods) }}</h2>
     <p v-if="poll.periods.length === 0">{{ say(W.none) }}</p>
     <ul v-else class="history">
       <li v-for="own in poll.periods" :key="own.period">
         <div class="row spread">
           <b>{{ say(own.name) }}</b>
-          <span v-if="own.ends && !own.lacks_photos" class="tag" :class="{ good: ['runs', 'open', 'met'].includes(tagOf(own.period, own.ends)) }">{{ say(W[tagOf(own.period, own.ends)]) }}</span>
+          <span v-if="own.ends && !own.lacks_photos && !isCancelled" class="tag" :class="{ good: ['runs', 'open', 'met'].includes(tagOf(own.period, own.ends)) }">{{ say(W[tagOf(own.period, own.ends)]) }}</span>
         </div>
         <p>{{ say(own.lacks_photos ? W.online : W.began) }} {{ say(day(own.began)) }}</p>
         <p v-if="own.period === 'vote_window' && own.ends">{{ say(W.closes) }} {{ say(deadline(own.ends)) }}</p>
