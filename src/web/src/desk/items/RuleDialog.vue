@@ -86,7 +86,7 @@ const bases = computed(() => [
 
       <fieldset v-if="choices" class="field">
         <legend class="unseen">{{ say(KEYS[key] ?? said(key, key)) }}</legend>
-        <label v-for="(means, own) in choices" :key="own" class="choice">
+        <label v-for="(means, own) in choices" :key="own" class="choice explained">
           <input v-model="chosen" type="radio" :name="`${id}-choice`" :value="own" />
           <span>{{ say(wordsOf(key, own === 'true' ? true : own === 'false' ? false : own)) }}<br /><small>{{ say(means) }}</small></span>
         </label>

@@ -83,12 +83,16 @@ const record = (number: number): Promise<void> =>
       <p lang="zh-CN"><strong>{{ say(room(voter.address)) }} {{ voter.name }}</strong></p>
       <template v-if="!recorded">
         <template v-if="kind === 'help'">
-          <TextField v-model="fields.first" :label="`${say(T.witness)} 1`" :most="40" />
-          <TextField v-model="fields.second" :label="`${say(T.witness)} 2`" :most="40" :wrong="wrong['witnesses']" />
+          <div class="fields-row">
+            <TextField v-model="fields.first" :label="`${say(T.witness)} 1`" :most="40" />
+            <TextField v-model="fields.second" :label="`${say(T.witness)} 2`" :most="40" :wrong="wrong['witnesses']" />
+          </div>
         </template>
         <template v-else>
-          <TextField v-model="fields.agent" :label="say(T.agent)" :most="40" :wrong="wrong['agent']" />
-          <TextField v-model="fields.idNumber" :label="say(T.idNumber)" :hint="say(T.idHint)" :most="40" :wrong="wrong['id_number']" />
+          <div class="fields-row">
+            <TextField v-model="fields.agent" :label="say(T.agent)" :most="40" :wrong="wrong['agent']" />
+            <TextField v-model="fields.idNumber" :label="say(T.idNumber)" :hint="say(T.idHint)" :most="40" :wrong="wrong['id_number']" />
+          </div>
         </template>
         <ChoiceField v-if="kind !== 'guardian'" v-model="fields.staff" class="inline" :label="say(T.staff)" :choices="answers" />
         <template v-if="kind === 'proxy'">

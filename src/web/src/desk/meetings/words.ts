@@ -203,7 +203,7 @@ export const addVoteLabel = (item: string): Said => said(`表决：${item}`, `Vo
 export const describeVoteCount = (agreed: number, needed: number): Said => said(`${agreed} 人同意，须有 ${needed} 人`, `${agreed} agreed; ${needed} needed`);
 export const describeAttendance = (present: number, needed: number): Said =>
   present >= needed
-    ? said(`到会 ${present} 人，可以开会。`, `${present} came, which is enough.`)
+    ? said(`到会 ${present} 人，人数够了。`, `${present} came, which is enough.`)
     : said(`到会 ${present} 人，不足 ${needed} 人，不能作出决定。`, `${present} came. Fewer than ${needed} can resolve nothing.`);
 export const describeQuorum = ({ members, needed }: Meeting): Said =>
   said(

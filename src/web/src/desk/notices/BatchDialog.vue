@@ -42,7 +42,7 @@ const sendAll = (): Promise<void> =>
       <li v-for="photo in photos" :key="photo.picture">
         <img :src="photo.picture" :alt="say(T.photoOfNotice)" loading="lazy" />
         <p v-if="photo.sent" class="is-good" lang="zh-CN">✓ {{ photo.place }}</p>
-        <label v-else>
+        <label v-else class="field">
           <small>{{ photo.file.name }}</small>
           <select v-model="photo.place" :disabled="sending">
             <option value="">{{ say(T.skip) }}</option>

@@ -120,13 +120,15 @@ const publish = (): Promise<void> =>
       <p v-if="FOLLOWS[objection.about] && !objection.late && fields.decision && fields.decision !== 'rejected'" class="panel warn">{{
         say(FOLLOWS[objection.about]!)
       }}</p>
-      <TextField v-model="fields.summary" :label="say(T.summary)" :hint="say(T.summaryHint)" :most="200" :wrong="wrong['summary']" />
-      <TextField v-model="fields.answer" :label="say(T.reply)" :hint="say(T.replyHint)" :lines="5" :most="2000" :wrong="wrong['answer']" />
       <template v-if="objection.late">
         <p class="panel">{{ say(T.late) }}</p>
-        <TextField v-model="fields.people" :label="say(T.people)" :most="6" inputmode="numeric" :wrong="wrong['disputed/people'] ?? wrong['disputed']" />
-        <TextField v-model="fields.area" :label="say(T.area)" :most="12" :wrong="wrong['disputed/area_centi_m2']" />
+        <div class="fields-row">
+          <TextField v-model="fields.people" :label="say(T.people)" :most="6" inputmode="numeric" :wrong="wrong['disputed/people'] ?? wrong['disputed']" />
+          <TextField v-model="fields.area" :label="say(T.area)" :most="12" :wrong="wrong['disputed/area_centi_m2']" />
+        </div>
       </template>
+      <TextField v-model="fields.summary" :label="say(T.summary)" :hint="say(T.summaryHint)" :most="200" :wrong="wrong['summary']" />
+      <TextField v-model="fields.answer" :label="say(T.reply)" :hint="say(T.replyHint)" :lines="3" :most="2000" :wrong="wrong['answer']" />
       <details v-if="!objection.answer">
         <summary>{{ say(T.common) }}</summary>
         <TextField v-model="others" :label="say(T.numbers)" :hint="say(T.numbersHint)" :most="200" :wrong="wrong['numbers']" />

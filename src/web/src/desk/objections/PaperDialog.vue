@@ -31,6 +31,7 @@ const submit = (): Promise<void> =>
     <form novalidate @submit.prevent="submit">
       <ChoiceField
         v-model="fields.about"
+        class="inline"
         :label="say(T.enterAbout)"
         :choices="Object.entries(ABOUT).map(([value, name]) => ({ value, name: say(name) }))"
         :wrong="wrong['about'] ?? ''"

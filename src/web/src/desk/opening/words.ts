@@ -6,7 +6,7 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
   trustees: {
     name: said('指定计票受托人', 'Name the trustees'),
     why: said(
-      '他们分开保管手机票的开票钥匙。没有他们，谁也打不开合计，管系统的人也不行。清点纸质选票的是计票人，另外指定。',
+      '他们分开保管手机票的开票钥匙。没有他们，谁也算不出手机票的票数，管系统的人也不行。清点纸质选票的是计票人，另外指定。',
       'They keep the key to the result between them. Without them nobody opens the sum of the phones’ ballots, not even who runs the service. Paper ballots are counted by tellers, who are named separately.',
     ),
     act: said('指定受托人', 'Name the trustees'),

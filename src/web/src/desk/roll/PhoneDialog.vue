@@ -61,7 +61,7 @@ const save = (): Promise<void> =>
     <form @submit.prevent="save">
       <FormProblem :problem="problem" />
       <TextField v-if="!removes" v-model="phone" type="tel" inputmode="tel" :label="say(T.phone)" :hint="say(T.hint)" :most="30" :wrong="wrong['phone']" />
-      <label v-if="mobiles.length > 0" class="choice"><input v-model="removes" type="checkbox" /><span>{{ say(REMOVE()) }}</span></label>
+      <label v-if="mobiles.length > 0" class="choice explained"><input v-model="removes" type="checkbox" /><span>{{ say(REMOVE()) }}</span></label>
       <TextField v-model="reason" :label="say(T.reason)" :hint="say(T.reasonHint)" :most="1000" :wrong="wrong['reason']" />
       <PhoneChangeNote />
       <div class="actions">

@@ -25,8 +25,8 @@ const emit = defineEmits<{ close: []; done: [] }>();
 const T = {
   restore: said('恢复', 'Restore'),
   means: said(
-    '名册回到这一版的内容，成为新的一版。后来的版本都还在，也可以再恢复。手机号不分版本，每位业主仍用最后登记的号码。已经发出会议公告的表决不受影响。',
-    'The roll gets the content of this version, as a new version. The later ones are kept and can be restored, too. Each owner keeps the phone number that was entered last. Votes whose meeting was announced keep their roll.',
+    '名册回到这一版的内容，成为新的一版。后来的版本都还在，也可以再恢复。手机号不分版本，每位业主仍用最后登记的号码；名册上的业主换了，手机号就跟着人换。已经发出会议公告的表决不受影响。',
+    'The roll gets the content of this version, as a new version. The later ones are kept and can be restored, too. Each owner keeps the phone number that was entered last, so a flat’s number changes with its owner. Votes whose meeting was announced keep their roll.',
   ),
   reason: said('为什么', 'Why'),
 };

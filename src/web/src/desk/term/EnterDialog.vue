@@ -11,7 +11,6 @@ import DayField from './DayField.vue';
 import FormDialog from './FormDialog.vue';
 import PastEndField from './PastEndField.vue';
 import { listSittingMembers, splitNames, type Term } from './term.ts';
-import './term.css';
 import { T } from './words.ts';
 
 const { community, replaces } = defineProps<{ community: string; replaces: boolean }>();
@@ -48,7 +47,7 @@ const findListError = (wrong: Form['wrong'], list: string): string | undefined =
     :submit="submit"
   >
     <p v-if="replaces" class="panel warn">{{ say(T.replaceWarning) }}</p>
-    <div class="term-fields">
+    <div class="fields-row">
       <DayField v-model="fields.starts_on" :label="say(T.startsOn)" :wrong="wrong['starts_on']" />
       <DayField v-model="fields.ends_on" :label="say(T.endsOn)" :wrong="wrong['ends_on']" />
       <TextField v-model="fields.director" :label="say(T.director)" :most="40" optional />
@@ -63,7 +62,7 @@ const findListError = (wrong: Form['wrong'], list: string): string | undefined =
       :wrong="findListError(wrong, 'members')"
       optional
     />
-    <div class="term-fields">
+    <div class="fields-row">
       <TextField v-model="fields.alternates" :label="say(T.alternates)" :most="1000" :wrong="findListError(wrong, 'alternates')" optional />
       <TextField v-model="fields.vacant" :label="say(T.emptySeats)" inputmode="numeric" :most="2" :wrong="wrong['seats']" optional />
     </div>

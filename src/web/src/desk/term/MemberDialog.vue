@@ -8,7 +8,6 @@ import { api } from '../client.ts';
 import DayField from './DayField.vue';
 import FormDialog from './FormDialog.vue';
 import type { Member } from './term.ts';
-import './term.css';
 import { T } from './words.ts';
 
 const { community, term, today, member = undefined } = defineProps<{ community: string; term: string; today: string; member?: Member | undefined }>();
@@ -37,7 +36,7 @@ function submit(key: Form['key']): Promise<unknown> {
   >
     <TextField v-model="name" :label="say(T.name)" :most="40" :wrong="wrong['name']" />
     <p class="hint">{{ say(T.flatHint) }}</p>
-    <div class="term-fields">
+    <div class="fields-row">
       <TextField v-model="unit.building" :label="say(T.building)" :most="40" optional />
       <TextField v-model="unit.stair" :label="say(T.stair)" :most="40" optional />
     </div>

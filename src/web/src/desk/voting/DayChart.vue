@@ -29,6 +29,7 @@ const pace = computed(() => {
 
 /** So many days have room for their figures on a laptop, and a third of them on a phone. */
 const LABELS = 18;
+const WIDE_COLUMNS = 16;
 function labelClass(index: number): string {
   const step = Math.ceil(days.length / LABELS);
   // Counted from the latest day, so that it always has its figures.
@@ -39,7 +40,8 @@ function labelClass(index: number): string {
 function labelOf(day: number, index: number): Said {
   if (day === today) return W.today;
   if (index === days.length - 1) return T.closes;
-  return index === 0 ? short(nameDay(day)) : said(`${dayOfMonth(day)}日`, `${dayOfMonth(day)}`);
+  // The first label has the month, and is too wide for narrow columns.
+  return index === 0 && days.length <= WIDE_COLUMNS ? short(nameDay(day)) : said(`${dayOfMonth(day)}日`, `${dayOfMonth(day)}`);
 }
 </script>
 
