@@ -28532,7 +28532,6 @@ components:
       - mine
       - screen
       - of_poll
-      - takes_tick
       - only_tick
       properties:
         about:
@@ -28633,9 +28632,38 @@ components:
         subject:
           type: string
           description: 'What tells it from others of its kind: the subject of a duty, the kind of a notice, or the id of a member.'
-        takes_tick:
-          type: boolean
-          description: Whether the caller can mark it as done, with `kind` as the duty and with `subject`.
+        tickable_duty:
+          type: string
+          description: The duty that the caller can mark as done, together with `subject`. Missing if the task takes no mark.
+          enum:
+          - post_result
+          - file_result
+          - report_decision
+          - first_meeting
+          - hand_over
+          - return_papers
+          - fill_seat
+          - file_change
+          - elect_anew
+          - begin_renewal
+          - post_agenda
+          - tell_residents
+          - post_resolutions
+          - regular_meeting
+          - demanded_meeting
+          - vote_on_contract
+          - form_group
+          - answer_petition
+          - post_accounts
+          - answer_issue
+          - enter_offices
+          - sign_contract
+          - change_company_account
+          - notify_company
+          - choose_company
+          - post_rules
+          - post_settlement
+          - follow_decision
         title:
           $ref: '#/components/schemas/Words'
         urgency:
@@ -36213,10 +36241,19 @@ components:
           description: |-
             Whether the area in `signed` leaves out the areas that only the roll knows. It does for everybody but supervisors, until the
             petition is handed in with the support of a threshold. Otherwise an initiator could look up any neighbour's area.
+        cancelled_poll:
+          type: string
+          description: The id of the newest poll that was to answer it and was cancelled, while there is no `answering_poll`.
         closes_at:
           type: string
           format: date-time
           description: When the petition expires, unless it is handed in earlier.
+        days_late:
+          type: integer
+          format: int64
+          description: |-
+            How many days `voting_day`, or else today, lies after `due`. Missing if it does not, and if there is no
+            `voting_day` and a supervisor has marked the duty as done.
         digest:
           type: string
           description: SHA-256 of the table that was handed in.
@@ -36280,6 +36317,10 @@ components:
           description: The text that the initiator wrote.
         threshold:
           $ref: '#/components/schemas/PetitionThreshold'
+        voting_day:
+          type: string
+          format: date
+          description: The announced first day of the voting of `answering_poll`. Missing if the voting has not begun at its time.
     PetitionChallenge:
       type: object
       description: The reply to a request for a code. It does not reveal whether a code was sent.
@@ -37382,6 +37423,10 @@ components:
           format: int64
           description: The number of owners on the newest roll. Missing without a roll.
           minimum: 0
+        phone_change_due:
+          type: string
+          format: date
+          description: The day by which the staff answer a change of number that is asked for now.
         polls:
           type: array
           items:
@@ -41660,6 +41705,10 @@ components:
       properties:
         entitled:
           $ref: '#/components/schemas/Counted'
+        extend_until:
+          type: string
+          format: date-time
+          description: The latest end to which the voting can be extended. Missing if no extension is allowed, or the only one was made.
         needed:
           $ref: '#/components/schemas/Counted'
           description: 'The minimum turnout for a valid vote: two thirds of the people and two thirds of the area.'

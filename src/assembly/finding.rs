@@ -40,8 +40,8 @@ pub(crate) enum Finding {
     VotingShort(i64),
     /// The voting would end after this last day of the preparatory group.
     GroupLimit(Date),
-    /// The voting would begin after this last day for answering its petition.
-    PetitionLimit(Date),
+    /// The voting would begin after the last day for answering its petition. `earliest` leaves no spare day for posting.
+    PetitionLimit { limit: Date, earliest: Date },
     /// Trustees with these names are candidates, or are called like one.
     CandidateTrustees(Vec<String>),
     /// An independent authority cannot make credentials for the service's address.
@@ -101,7 +101,7 @@ impl Finding {
             Self::PostingTight(_) => "posting_tight",
             Self::VotingShort(_) => "voting_short",
             Self::GroupLimit(_) => "group_limit",
-            Self::PetitionLimit(_) => "petition_limit",
+            Self::PetitionLimit { .. } => "petition_limit",
             Self::CandidateTrustees(_) => "candidate_trustee",
             Self::NoHttps => "no_https",
             Self::SmsSignature => "sms_signature",
@@ -179,7 +179,7 @@ impl Finding {
                 format!("投票要到筹备期限（{}）以后才截止", say_day(*day)),
                 format!("Voting would end after the preparatory group's deadline, {day}"),
             ],
-            Self::PetitionLimit(day) => [
+            Self::PetitionLimit { limit: day, .. } => [
                 format!("照现在的日期，投票会晚于业主联名的期限（{}）", say_day(*day)),
                 format!("With these dates, voting would begin after {day}, the limit for the owners' petition"),
             ],
@@ -282,10 +282,17 @@ impl Finding {
                 "通知单、选票和公告都靠名字区分，请在“修改事项”里改一个名字",
                 "Slips, ballots and notices are told apart by the title. Change it under “Change the questions”",
             ],
-            Self::PetitionLimit(_) => [
-                "公告的天数不能少。今天就能贴好公告的，请把“投票开始”改早；仍然赶不上的，请向业主和街道说明",
-                "The notice period is fixed. If you can post today, choose an earlier start. If that is still late, tell the owners and the subdistrict why",
-            ],
+            Self::PetitionLimit { earliest, .. } => {
+                return Some([
+                    format!(
+                        "公告的天数不能少。发布当天就能贴好公告的，“投票开始”最早可以定在{}。晚于期限的天数，业主和街道都看得到",
+                        say_day(*earliest)
+                    ),
+                    format!(
+                        "The notice period is fixed. If the notice hangs on the day of the announcement, voting can begin on {earliest}. Owners and the subdistrict see how late it is"
+                    ),
+                ]);
+            }
             Self::CandidateTrustees(_) => [
                 "是同一个人的，请重新指定：候选人不应保管开票的钥匙。全部锁定以后不能再换",
                 "If it is the same person, name somebody else: a candidate should hold no key to the count. They cannot be changed after “Lock it all”",

@@ -152,18 +152,55 @@ impl<'r> Planner<'r> {
 
     /// The last day on which the notice of the meeting can be put up for a voting that begins then. It may have passed.
     pub(crate) fn post_meeting_by(&self, opens: i64) -> Result<Date, CalendarFault> {
-        let (first, period) = (self.calendar().date_at(opens)?, self.rules.notice_days.value);
-        let mut day = add_days(first, i64::from(period.count).saturating_neg())?;
-        while self.last_day(day, period)? >= first {
+        self.find_last_start(self.calendar().date_at(opens)?, self.rules.notice_days.value)
+    }
+
+    /// The last day on which a period can begin if it is to be over before `next`.
+    fn find_last_start(&self, next: Date, period: Period) -> Result<Date, CalendarFault> {
+        let mut day = add_days(next, i64::from(period.count).saturating_neg())?;
+        while self.last_day(day, period)? >= next {
             day = add_days(day, -1)?;
         }
         Ok(day)
     }
 
+    /// The first day of a voting whose notice hangs on this day.
+    pub(crate) fn find_earliest_voting(&self, posted: Date) -> Result<Date, CalendarFault> {
+        add_days(self.last_day(posted, self.rules.notice_days.value)?, 1)
+    }
+
+    /// The last day on which a state can be reached, and its notice put up, if the voting is to begin by its petition's limit.
+    /// `None` without a petition, and for the states from the voting on.
+    pub(crate) fn find_petition_day(&self, phase: Phase, history: &History) -> Result<Option<Date>, CalendarFault> {
+        let (Some(mut day), rules, pace) = (history.petition_limit, self.rules, self.pace()) else { return Ok(None) };
+        let backwards = [
+            (Phase::Announced, rules.notice_days.value, 0),
+            (Phase::CandidatesPublished, rules.candidate_publish_days.value, 0),
+            (Phase::Nominating, Period { count: pace.nomination, unit: DayUnit::Days }, pace.review),
+            (Phase::RollPublished, rules.roll_publish_days.value, 0),
+        ];
+        for (stage, period, days_after) in backwards {
+            if history.elects || matches!(stage, Phase::Announced | Phase::RollPublished) {
+                day = self.find_last_start(add_days(day, days_after.saturating_neg())?, period)?;
+            }
+            if stage == phase {
+                return Ok(Some(day));
+            }
+        }
+        Ok(None)
+    }
+
+    /// The last day for putting up the notice of a state that is reached on `from`. The spare days are given up only where that
+    /// keeps a petition's limit.
+    pub(crate) fn post_notice_by(&self, phase: Phase, from: Date, history: &History) -> Result<Date, CalendarFault> {
+        let usual = add_days(from, POSTING_DAYS)?;
+        Ok(self.find_petition_day(phase, history)?.filter(|day| from <= *day).map_or(usual, |day| day.min(usual)))
+    }
+
     /// The voting for a meeting that is announced on this day. For a petition it gives up the weekend, and then the spare days for
     /// posting. It is shortened if that keeps it within the group's time.
     pub(crate) fn propose_voting(&self, announced: Date, history: &History) -> Result<Voting, CalendarFault> {
-        let earliest = add_days(self.last_day(add_days(announced, POSTING_DAYS)?, self.rules.notice_days.value)?, 1)?;
+        let earliest = self.find_earliest_voting(add_days(announced, POSTING_DAYS)?)?;
         let saturday = add_days(earliest, earliest.weekday().until(Weekday::Saturday).into())?;
         let last_of_notice = self.last_day(announced, self.rules.notice_days.value)?;
         let first =
@@ -195,7 +232,7 @@ impl<'r> Planner<'r> {
         if history.elects {
             let from = plan.begin(Phase::Nominating);
             let until = history.nomination_until.map_or_else(|| self.nomination_until(from), Ok)?;
-            plan.add(Phase::Nominating, from, Some(add_days(from, POSTING_DAYS)?), Some(until));
+            plan.add(Phase::Nominating, from, Some(self.post_notice_by(Phase::Nominating, from, history)?), Some(until));
             // Once the nominations are closed, the list can be published on any day.
             let review = if history.today > until { 0 } else { self.pace().review };
             plan.earliest = add_days(until, review.saturating_add(1))?;
@@ -252,7 +289,7 @@ impl Draft<'_> {
     /// Adds a stage in which something is on display for a legal period.
     fn add_publication(&mut self, phase: Phase, period: Period) -> Result<(), CalendarFault> {
         let from = self.begin(phase);
-        let post_by = add_days(from, POSTING_DAYS)?;
+        let post_by = self.planner.post_notice_by(phase, from, self.history)?;
         let posted = self.history.posted.filter(|_| self.history.reached.contains_key(&phase));
         let begins = posted.map_or_else(|| post_by.max(self.history.today), |posted| posted.max(from));
         let until = self.planner.last_day(begins, period)?;

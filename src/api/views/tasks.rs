@@ -6,6 +6,7 @@ use utoipa::ToSchema;
 
 use crate::api::views::law::Citation;
 use crate::api::views::polls::BilingualText;
+use crate::assembly::duties::Duty;
 use crate::flows::accounts::roles::Role;
 use crate::flows::upkeep::tasks::{Area, Task, Urgency};
 use crate::store::voting::poll_step::StepAction;
@@ -69,8 +70,9 @@ pub(in crate::api) struct EstateTask {
     /// The id of the committee's member whom it is about.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     member: Option<String>,
-    /// Whether the caller can mark it as done, with `kind` as the duty and with `subject`.
-    takes_tick: bool,
+    /// The duty that the caller can mark as done, together with `subject`. Missing if the task takes no mark.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    tickable_duty: Option<Duty>,
     /// Whether it is done outside the service, so that the mark is all there is to do here.
     only_tick: bool,
 }
@@ -101,7 +103,7 @@ impl EstateTask {
             subject: task.subject,
             step: task.step,
             member: task.member,
-            takes_tick: task.can_be_ticked,
+            tickable_duty: task.tickable_duty,
         }
     }
 }

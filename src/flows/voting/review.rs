@@ -216,10 +216,13 @@ fn find_date_concerns(poll: &Poll, history: &History, meeting: Option<Meeting>) 
         return Ok(Vec::new());
     }
     let (planner, calendar) = (Planner::new(rules), &rules.calendar.value);
-    let (first_date, last_date) = match meeting {
+    let (announced_on, first_date, last_date) = match meeting {
         None => {
-            let voting = planner.plan(history)?.into_iter().find(|stage| stage.phase == Phase::Open);
-            (voting.map(|stage| stage.from), voting.and_then(|stage| stage.until))
+            let stages = planner.plan(history)?;
+            let [announced, voting] =
+                [Phase::Announced, Phase::Open].map(|phase| stages.iter().find(|stage| stage.phase == phase));
+            let announced_on = announced.map_or(history.today, |stage| stage.from);
+            (announced_on, voting.map(|stage| stage.from), voting.and_then(|stage| stage.until))
         }
         Some(Meeting { opens, closes }) => {
             let posting_deadline = planner.post_meeting_by(opens)?;
@@ -233,10 +236,12 @@ fn find_date_concerns(poll: &Poll, history: &History, meeting: Option<Meeting>) 
             let days = last_date.duration_since(calendar.date_at(opens)?).as_hours().div_euclid(24).saturating_add(1);
             let recommended_days = MIN_VOTING_DAYS.min(rules.vote_window_days.value.max.into());
             findings.extend((days < recommended_days).then_some(Finding::VotingShort(days)));
-            (Some(calendar.date_at(opens)?), Some(last_date))
+            (history.today, Some(calendar.date_at(opens)?), Some(last_date))
         }
     };
-    findings.extend(history.petition_limit.filter(|limit| first_date > Some(*limit)).map(Finding::PetitionLimit));
+    if let Some(limit) = history.petition_limit.filter(|limit| first_date > Some(*limit)) {
+        findings.push(Finding::PetitionLimit { limit, earliest: planner.find_earliest_voting(announced_on)? });
+    }
     let limit = history.formed.map(|formed| planner.group_limit(formed)).transpose()?;
     findings.extend(limit.filter(|limit| last_date.is_some_and(|last_date| last_date > *limit)).map(Finding::GroupLimit));
     let nomination = history.nomination_until.filter(|until| history.today <= *until);
@@ -247,21 +252,14 @@ fn find_date_concerns(poll: &Poll, history: &History, meeting: Option<Meeting>) 
         .collect())
 }
 
-/// Whether the planned voting begins after the day that the owners' petition allows. False if no plan can be made.
-pub(crate) fn misses_petition_limit(poll: &Poll, history: &History) -> bool {
-    let is_limit = |concern: &Concern| matches!(concern.finding, Finding::PetitionLimit(_));
-    history.petition_limit.is_some()
-        && find_date_concerns(poll, history, None).is_ok_and(|concerns| concerns.iter().any(is_limit))
-}
-
 /// The last day for posting a notice that is due in `phase`.
 pub(crate) fn find_posting_day(poll: &Poll, history: &History, (kind, phase): (Kind, Phase)) -> Result<Option<Date>> {
-    let start_date = history.reached.get(&phase).copied();
+    let (planner, start_date) = (Planner::new(poll.rules.rules()), history.reached.get(&phase).copied());
     Ok(match (kind, history.voting) {
-        (Kind::Meeting, Some((opens, _))) => Planner::new(poll.rules.rules()).post_meeting_by(opens).ok().max(start_date),
+        (Kind::Meeting, Some((opens, _))) => planner.post_meeting_by(opens).ok().max(start_date),
         (Kind::Counting, Some((_, closes))) => Some(local_day(poll, closes.saturating_sub(1))?),
         (Kind::GroupFormed, _) => None,
-        _ => start_date.and_then(|start_date| add_days(start_date, POSTING_DAYS).ok()),
+        _ => start_date.and_then(|start_date| planner.post_notice_by(phase, start_date, history).ok()),
     })
 }
 

@@ -148,13 +148,12 @@ pub(crate) fn remove(conn: &mut Connection, id: &str) -> Result<()> {
     Ok(())
 }
 
-/// The id of the newest public poll that answers a petition and is not cancelled.
+/// The id of the public poll that answers a petition: the newest, and a cancelled one only if there is no other.
 pub(crate) fn find_answering_poll(conn: &mut Connection, community: &str, petition: &str) -> Result<Option<String>> {
     let rows = polls::table
         .inner_join(poll_origins::table.on(poll_origins::poll_id.eq(polls::id)))
         .filter(polls::community_id.eq(community))
         .filter(poll_origins::petition_id.eq(petition))
-        .filter(polls::public_since.is_not_null())
-        .filter(polls::state.ne(Phase::Cancelled));
-    Ok(rows.order(polls::id.desc()).select(polls::id).first(conn).optional()?)
+        .filter(polls::public_since.is_not_null());
+    Ok(rows.order((polls::state.eq(Phase::Cancelled), polls::id.desc())).select(polls::id).first(conn).optional()?)
 }

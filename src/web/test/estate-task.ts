@@ -14,7 +14,6 @@ export const createTask = (kind: string, changes: Partial<Schema<'EstateTask'>> 
   mine: true,
   screen: '',
   of_poll: false,
-  takes_tick: false,
   only_tick: false,
   ...changes,
 });

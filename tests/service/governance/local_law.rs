@@ -329,7 +329,10 @@ fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &
     estate.hand_in(&petition).ok(204);
     let supervisor = server.operator().brings(&estate.community, "supervisor");
     let due = estate.find_duty("answer_petition")["due"].take();
-    let is_asked = |estate: &Estate<'_>| list_kinds(&read_list(&estate.chair, &estate.community)).contains(&"answer_petition");
+    let is_asked = |estate: &Estate<'_>| list_kinds(&read_list(&estate.chair, &estate.community)).contains(&"begin_for_petition");
+    let beginning = find_task(&read_list(&estate.chair, &estate.community), "begin_for_petition").clone();
+    assert_eq!(beginning["tickable_duty"], "answer_petition");
+    assert_eq!((&beginning["due"], beginning["hint"].to_string().contains("最晚3月9日")), (&json!("2026-03-09"), true));
     let begin = |body: &Value| estate.path(&format!("polls/{}", id(&estate.chair.post(&estate.path("polls"), body).ok(201))));
     let read_first_day = |chair: &Person<'_>, poll: &str| {
         let road = chair.get(&format!("{poll}/road")).ok(200);
@@ -345,22 +348,32 @@ fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &
     let supervised = find_task(&read_list(&supervisor, &estate.community), "answer_petition").clone();
     assert!(supervised["due"] == due && supervised["hint"]["zh"].as_str().unwrap().contains("《临时会议》"), "{supervised}");
 
-    let list = read_list(&estate.chair, &estate.community).to_string();
-    assert!(list.contains("以前要开始投票") && !list.contains("赶不上"), "{list}");
+    let find_own_task = |estate: &Estate<'_>| {
+        let list = read_list(&estate.chair, &estate.community);
+        list["tasks"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|task| task["poll"].as_str().is_some_and(|id| poll.ends_with(id)))
+            .unwrap()
+            .clone()
+    };
+    let task = find_own_task(&estate);
+    assert!(task["due"] == beginning["due"] && task["details"].to_string().contains("最晚4月2日要开始投票"), "{task}");
 
-    // Before the petition's day is given up, the two spare days for hanging the notice are.
-    let mut is_hurried = false;
-    for _ in 0..10 {
-        wait_days(server, &mut estate.chair, 1);
-        let road = estate.chair.get(&format!("{poll}/road")).ok(200);
-        let notice = road["plan"].as_array().unwrap().iter().find(|stage| stage["state"] == "announced").unwrap();
-        let [from, post_by] = ["from", "post_by"].map(|field| notice[field].as_str().unwrap().parse::<Date>().unwrap());
-        is_hurried |= post_by.duration_since(from).as_hours() < 48 && json!(read_first_day(&estate.chair, &poll).0) == due;
-    }
-    assert!(is_hurried && read_first_day(&estate.chair, &poll).1, "it is too late now");
+    // The task's day is the last one that keeps the limit.
+    let days_left = u32::try_from(beginning["days_left"].as_u64().unwrap()).unwrap();
+    wait_days(server, &mut estate.chair, days_left);
+    assert_eq!(read_first_day(&estate.chair, &poll), (due.as_str().unwrap().to_owned(), false));
+    assert_eq!(find_own_task(&estate)["when"]["zh"], "今天到期");
+    wait_days(server, &mut estate.chair, 1);
+    assert!(read_first_day(&estate.chair, &poll).1, "it is too late now");
+    assert_eq!(find_own_task(&estate)["urgency"], "overdue");
     let step = |step: &str, body: &Value| crate::governance::terms::step(&estate.chair, &poll, step, body).ok(200);
     let version = estate.chair.get(&format!("{poll}/road")).ok(200)["next"]["roll_version"].take();
-    let find_answer = || server.get(&estate.public(&format!("petitions/{}", petition.id))).ok(200)["answering_poll"].take();
+    let public_path = estate.public(&format!("petitions/{}", petition.id));
+    let read_public = |field: &str| server.get(&public_path).ok(200)[field].take();
+    let find_answer = || read_public("answering_poll");
     assert!(find_answer().is_null(), "a draft is not public");
     step("publish-roll", &json!({ "roll_version": version }));
     assert!(poll.ends_with(find_answer().as_str().unwrap()));
@@ -369,8 +382,21 @@ fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &
     assert!(list.contains("赶不上业主联名的期限"), "the petition's day is named until the announcement: {list}");
     step("cancel", &json!({ "reason": "事项写错了" }));
     assert!(is_asked(&estate) && find_answer().is_null());
+    assert!(poll.ends_with(read_public("cancelled_poll").as_str().unwrap()) && read_public("days_late").is_null());
     let again = estate.chair.request("POST", &format!("{poll}/begin-again")).send().ok(201);
-    assert!(!is_asked(&estate) && read_first_day(&estate.chair, &estate.path(&format!("polls/{}", id(&again)))).1);
+    let again = estate.path(&format!("polls/{}", id(&again)));
+    assert!(!is_asked(&estate) && read_first_day(&estate.chair, &again).1);
+
+    // Everybody sees how late it is: by today, and then by the announced day.
+    let take_step =
+        |chair: &Person<'_>, step: &str, body: &Value| crate::governance::terms::step(chair, &again, step, body).ok(200);
+    take_step(&estate.chair, "publish-roll", &json!({ "roll_version": version }));
+    assert_eq!((read_public("cancelled_poll"), find_answer().is_string()), (Value::Null, true));
+    wait_days(server, &mut estate.chair, 31 - days_left);
+    assert_eq!((read_public("days_late"), read_public("voting_day")), (json!(2), Value::Null));
+    let days = json!({ "opens": "2026-04-25T01:00:00Z", "closes": "2026-05-17T09:00:00Z", "override_reason": "联名的期限已过" });
+    take_step(&estate.chair, "announce", &days);
+    assert_eq!((read_public("days_late"), read_public("voting_day")), (json!(23), json!("2026-04-25")));
 }
 
 stories!(

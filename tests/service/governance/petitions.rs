@@ -302,6 +302,11 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
     let supervisor = &estate.supervisor;
     wait_for("the names are erased", || supervisor.get(&estate.path(&format!("petitions/{id}"))).status != 200);
     supervisor.get(&estate.path(&format!("petitions/{id}"))).problem(410, "erased");
+    // It is shown as late until the supervisor says that it was answered. The committee's own word is not enough.
+    let tick = estate.path(&format!("duties/answer_petition/{id}/tick"));
+    estate.chair.request("PUT", &tick).send().ok(204);
+    assert_eq!(supervisor.get(&estate.path("petitions")).ok(200)["items"][0]["days_late"], 1098);
+    supervisor.request("PUT", &tick).send().ok(204);
     assert_eq!(supervisor.get(&estate.path("petitions")).ok(200)["items"], json!([own["petition"]]));
     let rows = tables(server.database(), "SELECT 1");
     assert_eq!(["list_lines", "list_tables", "petition_readings"].map(|table| rows[table]), [0; 3]);

@@ -160,8 +160,14 @@ fn what_stops_a_vote_comes_first_here_and_in_the_overview(server: &Server) {
     let office = supervise(server, &community);
     // Three weeks ahead, the trustees are less urgent than a duty that is overdue.
     assert_eq!(read_list(&poll.chair, &community)["tasks"][0]["urgency"], "overdue");
-    poll.wait(server, 19 * DAY);
     Raised::new(server, &community, &leak());
+    // Although more is at stake in them, they also stand behind a task that is due earlier.
+    let list = read_list(&poll.chair, &community);
+    let [issue, trustees] = ["issues_new", "name_trustees"].map(|kind| find_task(&list, kind));
+    assert_eq!([&issue["urgency"], &trustees["urgency"]], ["normal", "soon"]);
+    let order: Vec<&str> = list_kinds(&list).into_iter().filter(|kind| ["issues_new", "name_trustees"].contains(kind)).collect();
+    assert_eq!(order, ["issues_new", "name_trustees"]);
+    poll.wait(server, 19 * DAY);
     let meeting = json!({ "day": day(server, 12), "time": "19:00", "place": "活动室", "agenda": ["补种草坪"] });
     poll.chair.post(&format!("/api/v1/communities/{community}/meetings"), &meeting).ok(201);
     let list = read_list(&poll.chair, &community);
@@ -440,7 +446,7 @@ fn the_owners_are_told_when_a_public_poll_is_cancelled(server: &Server) {
     let list = read_list(&poll.chair, &community);
     assert_eq!(list_kinds(&list)[0], "post_cancellation");
     assert_eq!(list["tasks"][0]["screen"], format!("board/new?cancelled={}", poll.poll));
-    assert_eq!(find_task(&list, "poll_missing")["poll"], poll.poll);
+    assert_eq!([&list["tasks"][0]["poll"], &find_task(&list, "poll_missing")["poll"]], [&json!(poll.poll); 2]);
 
     // Two more polls are cancelled, one of them with the same title.
     let version = poll.chair.get(&format!("/api/v1/communities/{community}/roll/versions")).ok(200)["items"][0]["id"].clone();

@@ -140,3 +140,22 @@ fn the_last_day_for_the_notice_of_the_meeting_minds_rest_days() {
     // Fifteen days from 3 or 4 April would end on a weekend, and so on Monday the 20th.
     assert_eq!([post_by("04-18"), post_by("04-20"), post_by("04-21")], ["2026-04-02", "2026-04-02", "2026-04-05"].map(date));
 }
+
+#[test]
+fn the_last_day_to_begin_keeps_a_petitions_limit_and_the_next_day_does_not() {
+    for set in built_in() {
+        let (planner, id) = (Planner::new(set.rules()), &set.rules().id);
+        for limit in date("2026-04-01").series(jiff::Span::new().days(3)).take(120) {
+            for elects in [false, true] {
+                let begun = |today| History { petition_limit: Some(limit), ..History::new(today, None, elects) };
+                let last_day = planner.find_petition_day(Phase::RollPublished, &begun(limit)).unwrap().unwrap();
+                let plan = planner.plan(&begun(last_day)).unwrap();
+                assert!(stage(&plan, Phase::Open).from <= limit, "{id} {limit} {elects}");
+                assert_eq!(stage(&plan, Phase::RollPublished).post_by, Some(last_day));
+                follow(&set, &begun(last_day), &plan, 0).unwrap_or_else(|why| panic!("{id} {limit} {elects}: {why:?}"));
+                let late_plan = planner.plan(&begun(add_days(last_day, 1).unwrap())).unwrap();
+                assert!(stage(&late_plan, Phase::Open).from > limit, "{id} {limit} {elects}");
+            }
+        }
+    }
+}

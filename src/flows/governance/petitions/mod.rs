@@ -8,6 +8,7 @@
 //! An estate without a roll can have petitions too. Their totals, names and areas are self-declared. A roll that is added later
 //! is only compared with them ([`supervision`]), so it cannot invalidate signatures.
 
+pub(crate) mod answer;
 mod directory;
 pub(crate) mod disclosure;
 pub(crate) mod erasure;
@@ -108,14 +109,6 @@ impl Petition {
         let Some(at) = self.row.handed_in_at else { return Ok(None) };
         let community = community::by_id(ctx.conn, &self.row.community_id)?.ok_or(Error::NotFound)?;
         Ok(self.rules.due(communities::local_date(&community, at)?))
-    }
-
-    /// The id of the public poll that answers the petition. None does before it is handed in.
-    pub(crate) fn find_answering_poll(&self, ctx: &mut Context<'_>) -> Result<Option<String>> {
-        if self.row.handed_in_at.is_none() {
-            return Ok(None);
-        }
-        Ok(petition::find_answering_poll(ctx.conn, &self.row.community_id, &self.row.id)?)
     }
 
     fn check_is_open(&self, now: Millis) -> Result<(), Refusal> {

@@ -14,7 +14,7 @@ mod review;
 
 pub(crate) use confirm::{DocumentData, RollChange, confirm};
 pub(crate) use own::{
-    OwnClaim, find_by_secret, find_due_day, find_earliest_due_day, find_to_erase, issue_pass, list_own, send_code,
+    OwnClaim, find_by_secret, find_due_day, find_earliest_due_day, find_to_erase, issue_pass, list_own, send_code, to_due_day,
 };
 pub(crate) use review::{claimant_name, get_details, get_file, page, reject};
 use serde::{Deserialize, Serialize};

@@ -19,7 +19,7 @@ use crate::flows::{Context, Error, Refusal, Result};
 use crate::store::Millis;
 use crate::store::owners::claim::{self, Claim, ClaimStatus, Holders};
 
-/// The staff answer a change of number within three days. The form names the day beforehand, and a browser test compares the two.
+/// The staff answer a change of number within three days.
 const PHONE_CHANGE_DUE_MS: Millis = 3 * DAY_MS;
 /// The most claims that are listed for one person. A stranger can file any number with somebody's phone.
 const MAX_LISTED: u8 = 50;
@@ -156,7 +156,8 @@ pub(crate) fn find_to_erase(ctx: &mut Context<'_>, number: &str, secret: &str) -
     if find_pass_owner(ctx, &claim.community_id, secret)?.is_some() { Err(Refusal::OwnerCodeNeeded.into()) } else { Ok(claim) }
 }
 
-fn to_due_day(filed_at: Millis) -> Option<Date> {
+/// The day by which a change of number is answered if it is asked for at this time.
+pub(crate) fn to_due_day(filed_at: Millis) -> Option<Date> {
     to_beijing_time(filed_at.saturating_add(PHONE_CHANGE_DUE_MS)).map(DateTime::date)
 }
 

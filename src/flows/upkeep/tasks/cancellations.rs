@@ -82,7 +82,8 @@ pub(super) fn list_notice_tasks(
         let name = format!("《{title}》");
         let mut own = notices.iter().filter(|(_, words, posted_at)| posted_at >= at && words.contains(&name));
         if !own.any(|(number, ..)| counted.insert((*number, title))) {
-            tasks.push(POST_CANCELLATION.build().with_name(title).with_subject(poll).offer_to(access.roles()));
+            let task = POST_CANCELLATION.build().with_name(title).with_subject(poll);
+            tasks.push(Task { poll: Some(poll.clone()), ..task }.offer_to(access.roles()));
         }
     }
     Ok(tasks)

@@ -119,10 +119,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         },
         Duty::AnswerPetition => Wording {
             title: ["按业主的联名召集业主大会", "Call the assembly that a petition asks for"],
-            hint: [
-                "到期就要开始投票。先要公示、公告几个星期，请现在就发起",
-                "Voting has to begin by then, after weeks of notices: begin now",
-            ],
+            hint: ["这一天是开始投票的期限", "That is the last day for the voting to begin"],
             button: ["去查看", "View"],
             screen: Screen::Estate("petitions"),
         },

@@ -15,6 +15,7 @@ pub(crate) enum TaskKind {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub(crate) enum Errand {
+    BeginForPetition,
     WriteNotice,
     PostNotice,
     FinishQuestions,

@@ -14,6 +14,7 @@ mod estate;
 mod kind;
 mod lists;
 mod objections;
+mod petitions;
 mod poll_words;
 mod polls;
 mod running;
@@ -109,6 +110,10 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
         if drafts.any(|draft| tasks.iter().any(|task: &Task| task.poll.as_ref() == Some(&draft.poll.row.id))) {
             continue;
         }
+        if open_duty.duty == Duty::AnswerPetition && answer.is_none() && access.has_right(Right::Prepare) {
+            tasks.push(petitions::describe_beginning(ctx, &backlogs.community, open_duty)?.offer_to(access.roles()));
+            continue;
+        }
         let poll = backlogs.polls.iter().map(|counted| counted.poll.row.id.as_str()).find(|id| *id == open_duty.subject);
         let Some(task) = term::adapt_duty(open_duty, poll, term.as_ref(), has_successor) else { continue };
         tasks.push(adapt_to_minutes(ctx, access, open_duty, task)?.offer_to(access.roles()));
@@ -118,7 +123,9 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
     }
     for task in &mut tasks {
         // The committee and the supervisors tick separate lists.
-        task.can_be_ticked &= backlogs.duties.iter().any(|own| stands_for(task, own));
+        let is_own =
+            |duty: &Duty| backlogs.duties.iter().any(|own| own.duty == *duty && task.subject.as_ref() == Some(&own.subject));
+        task.tickable_duty = task.tickable_duty.filter(is_own);
     }
     tasks.retain(|task| oversees || task.is_mine);
     task::sort_by_urgency(&mut tasks, today);
@@ -162,10 +169,6 @@ fn describe_answered_petition(open_duty: &OpenDuty, poll_title: &str) -> Task {
     Task { hint, ..describe_duty(open_duty, None) }
 }
 
-fn stands_for(task: &Task, open_duty: &OpenDuty) -> bool {
-    task.kind == TaskKind::Duty(open_duty.duty) && task.subject.as_ref() == Some(&open_duty.subject)
-}
-
 /// The caller's duties. A supervisor also sees those that are the committee's alone.
 fn list_all_duties(ctx: &mut Context<'_>, access: &CommunityAccess, backlogs: &EstateBacklogs) -> Result<Vec<OpenDuty>> {
     let mut open_duties = backlogs.duties.clone();
@@ -192,7 +195,7 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
     let task = Task {
         about: about.clone().filter(|_| !wording.title.iter().any(|title| title.contains("{}"))),
         poll: poll.map(str::to_owned),
-        can_be_ticked: open_duty.can_be_ticked(),
+        tickable_duty: open_duty.can_be_ticked().then_some(*duty),
         ..Task::new(TaskKind::Duty(*duty), area, roles, wording).with_name(name).with_subject(subject).with_deadline(Some(due))
     };
     if poll.is_none() || *duty != Duty::FirstMeeting {

@@ -155,7 +155,10 @@ pub(super) const NAME_TRUSTEES: Template = Template {
     stakes: Stakes::Vote,
     wording: Wording {
         title: ["指定计票受托人", "Name the trustees"],
-        hint: ["不指定，投票就开始不了", "Without them the voting cannot begin"],
+        hint: [
+            "他们保管手机票的钥匙；不指定，投票就开始不了",
+            "They hold the key to the phones' ballots. Without them the voting cannot begin",
+        ],
         button: ["去指定", "Name them"],
         screen: Screen::Poll("opening"),
     },
@@ -249,7 +252,7 @@ pub(super) const NAME_TELLERS: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["还要两位计票人：请选好", "Choose two tellers"],
-        hint: ["纸质选票要由两位计票人清点", "Two tellers count the paper ballots"],
+        hint: ["他们清点纸质选票，和保管钥匙的受托人不是一回事", "They count the paper ballots; the key is with the trustees"],
         button: ["去选计票人", "Choose the tellers"],
         screen: Screen::Poll("staff"),
     },

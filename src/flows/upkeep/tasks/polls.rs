@@ -20,6 +20,7 @@ use crate::flows::owners::rolls::{self, overlaps};
 use crate::flows::upkeep::tasks::backlog_words::describe_backlog;
 use crate::flows::upkeep::tasks::backlogs::{BacklogKind, PollBacklogs};
 use crate::flows::upkeep::tasks::objections::date_objections;
+use crate::flows::upkeep::tasks::petitions::PetitionPlan;
 use crate::flows::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
 use crate::flows::upkeep::tasks::{days, describe_duty, poll_words as words};
 use crate::flows::voting::casting::{request_states, requests};
@@ -125,44 +126,15 @@ pub(super) fn list_poll_tasks(
         roles.clear();
     }
     let draft_duty = duties.iter().find(|open_duty| is_draft_for(poll, open_duty.duty));
-    let petition_duty = duties.iter().find(|open_duty| is_answer_to(poll, open_duty)).filter(|_| poll.phase() == Phase::Draft);
-    // The duty ends when the roll is published, but the petition's day can be missed until the voting is announced.
-    let awaits_announcement = matches!(poll.phase(), Phase::RollPublished | Phase::Nominating | Phase::CandidatesPublished);
-    let petition_limit = facts.history.as_ref().and_then(|history| history.petition_limit).filter(|_| awaits_announcement);
-    let misses_limit = facts.history.as_ref().is_some_and(|history| review::misses_petition_limit(poll, history));
+    let petition_plan = facts.history.as_ref().map(|history| PetitionPlan::of_poll(poll, history)).transpose()?.flatten();
     let finish = |task: Task| {
         let task = task.with_deadline(draft_duty.map(|open_duty| &open_duty.due)).with_poll(poll).offer_to(&roles);
-        match (petition_duty, petition_limit) {
-            (Some(open_duty), _) => press_for_petition(task, &open_duty.due, facts.today, misses_limit),
-            (None, Some(limit)) => mention_petition(task, limit, facts.today, misses_limit),
-            (None, None) => task,
+        match &petition_plan {
+            Some(plan) => plan.adapt_task(task, poll.phase()),
+            None => task,
         }
     };
     Ok(tasks.into_iter().map(finish).collect())
-}
-
-/// A petition's day is that of the voting, weeks after the draft's tasks. So it becomes their date only once it has passed.
-fn press_for_petition(task: Task, due: &Ruled<Date>, today: Date, misses_limit: bool) -> Task {
-    if due.value < today {
-        return task.with_deadline(Some(due));
-    }
-    mention_petition(task, due.value, today, misses_limit).with_stakes(Stakes::High)
-}
-
-/// Adds the day by which the voting has to begin. A task without stakes of its own becomes pressing.
-fn mention_petition(mut task: Task, limit: Date, today: Date, misses_limit: bool) -> Task {
-    let words = if limit < today {
-        ["按业主的联名，{}以前就该开始投票，请尽快办", "For the owners' petition, voting had to begin by {}: do this soon"]
-    } else if misses_limit {
-        [
-            "照现在的日程，赶不上业主联名的期限（{}）：请尽快办，并向业主和街道说明",
-            "As planned, voting begins after {}, the petition's limit: do this soon, and tell the owners and the street office",
-        ]
-    } else {
-        ["按业主的联名，{}以前要开始投票，请尽快办", "For the owners' petition, voting has to begin by {}: do this soon"]
-    };
-    task.details.push(days::fill_day(words, limit, today));
-    if task.stakes == Stakes::Usual { task.with_stakes(Stakes::High) } else { task }
 }
 
 /// The only task of a poll whose days of voting have passed without its opening.
@@ -367,8 +339,17 @@ pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal]) -> Result<
         (Refusal::PointsMissing, words::MAKE_CREDENTIALS),
         (Refusal::Course(CourseRefusal::NoOpening), words::LOCK_OPENING),
     ];
-    let Some((_, template)) = in_order.into_iter().find(|(refusal, _)| missing.contains(refusal)) else { return Ok(None) };
-    Ok(Some(template.build().with_due(find_eve_of_voting(poll)?)))
+    let mut templates = in_order.into_iter().filter(|(refusal, _)| missing.contains(refusal)).map(|(_, template)| template);
+    let Some(template) = templates.next() else { return Ok(None) };
+    let mut task = template.build().with_due(find_eve_of_voting(poll)?);
+    if templates.next().is_some() {
+        let words = [
+            "后面还有几步，都要在这一天以前办完，请早点开始。",
+            "More steps follow, and all have to be done by that day. Begin early.",
+        ];
+        task.details.push(words.map(str::to_owned));
+    }
+    Ok(Some(task))
 }
 
 fn find_opening_task(facts: &PollFacts<'_>) -> Result<Option<Task>> {
@@ -397,8 +378,11 @@ fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Opti
     }
     let mut task = words::NAME_TELLERS.build().with_due(find_readiness_day(facts.poll)?);
     if membership::count(ctx.conn, &facts.poll.row.community_id, Role::Teller)? < i64::try_from(MIN_TELLERS)? {
-        task.hint = ["先邀请两位计票人加入，再把他们选进这次表决", "First invite two tellers, then choose them for this vote"]
-            .map(str::to_owned);
+        task.hint = [
+            "他们清点纸质选票。先邀请两位加入，再把他们选进这次表决",
+            "They count the paper ballots. First invite two, then choose them for this vote",
+        ]
+        .map(str::to_owned);
     }
     Ok(Some(task))
 }
@@ -440,7 +424,7 @@ pub(super) fn find_filing_task(poll: &Poll, duties: &[OpenDuty], today: Date) ->
     let open_duty = find_duty(duties, poll, &[Duty::FileResult, Duty::ReportDecision])?;
     let task = describe_duty(open_duty, Some(&poll.row.id));
     let has_time = days::count_days(today, open_duty.due.value) > SOON_DAYS;
-    if poll.phase() == Phase::Final || task.can_be_ticked || !has_time {
+    if poll.phase() == Phase::Final || task.tickable_duty.is_some() || !has_time {
         return Some(task);
     }
     let hint = ["结果生效以后再交，可以先备材料", "Hand it in once the result is final; the papers can be prepared now"];

@@ -14,9 +14,10 @@ use crate::flows::governance::lists::NamedList;
 use crate::flows::governance::meetings;
 use crate::flows::upkeep::tasks::backlogs::PollBacklogs;
 use crate::flows::upkeep::tasks::days::fill_day;
+use crate::flows::upkeep::tasks::petitions::PetitionPlan;
 use crate::flows::upkeep::tasks::polls::find_last_day;
 use crate::flows::voting::casting::turnout::Turnout;
-use crate::flows::voting::polls;
+use crate::flows::voting::polls::{self, Poll};
 use crate::flows::voting::timeline::{self, PhaseProgress};
 use crate::flows::{CommunityAccess, Context, Result, Right};
 use crate::store::accounts::community::Community;
@@ -113,7 +114,11 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
         Some(day) if phase == Phase::Announced && day < today => {
             fill_day(["原定{}开始投票，现在还没有开始", "The voting was to begin on {}, and has not"], day, today)
         }
-        Some(day) => fill_day(dated, day, today),
+        Some(day) => {
+            let ([zh, en], [next_zh, next_en]) =
+                (fill_day(dated, day, today), describe_petition_day(ctx, poll)?.unwrap_or_default());
+            [zh + &next_zh, en + &next_en]
+        }
         None => undated.map(str::to_owned),
     };
     let shows_turnout = phase == Phase::Open && counted.access.has_right(Right::SeeTurnout);
@@ -137,6 +142,15 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
         note,
         turnout,
     })
+}
+
+/// A poll that waits has no task, and a petition may leave it only one day for its next step.
+fn describe_petition_day(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Text<String>>> {
+    if poll.origin.petition_id.is_none() {
+        return Ok(None);
+    }
+    let Some(history) = polls::read_history(ctx, poll)? else { return Ok(None) };
+    Ok(PetitionPlan::of_poll(poll, &history)?.and_then(|plan| plan.describe_next_day()))
 }
 
 /// The committee's meetings that are still to be held, the next one first. One that is past has a task instead.

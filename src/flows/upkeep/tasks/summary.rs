@@ -58,7 +58,7 @@ pub(in crate::flows) fn summarize_tasks(facts: &EstateFacts<'_>) -> Result<Vec<T
         let poll = facts.polls.iter().map(|poll| poll.row.id.as_str()).find(|id| *id == open_duty.subject);
         let task = term::adapt_duty(open_duty, poll, facts.term, has_successor);
         let is_petition = matches!(open_duty.duty, Duty::FormGroup | Duty::AnswerPetition);
-        tasks.extend(task.map(|task| Task { can_be_ticked: is_petition, ..task }));
+        tasks.extend(task.map(|task| Task { tickable_duty: is_petition.then_some(open_duty.duty), ..task }));
     }
     task::sort_by_urgency(&mut tasks, facts.today);
     Ok(tasks.into_iter().map(|task| task.offer_to(&[Role::Supervisor])).collect())
@@ -79,7 +79,7 @@ fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
         Phase::Closed => Some(polls::date_count(poll_words::FINISH_COUNT.build(), poll)?),
         Phase::Counted => polls::find_publishing_task(poll, facts.duties).filter(|_| objections.is_none()),
         Phase::Published | Phase::Final => {
-            polls::find_filing_task(poll, facts.duties, facts.today).map(|task| Task { can_be_ticked: false, ..task })
+            polls::find_filing_task(poll, facts.duties, facts.today).map(|task| Task { tickable_duty: None, ..task })
         }
         _ => None,
     };

@@ -2,6 +2,7 @@
 
 use jiff::civil::Date;
 
+use crate::assembly::duties::Duty;
 use crate::assembly::term::Member;
 use crate::election::language::Text;
 use crate::election::rules::Ruled;
@@ -124,7 +125,8 @@ pub(crate) struct Task {
     pub(crate) step: Option<StepAction>,
     /// The id of the committee's member whom it is about.
     pub(crate) member: Option<String>,
-    pub(crate) can_be_ticked: bool,
+    /// The duty that it stands for, if the caller can mark that as done.
+    pub(crate) tickable_duty: Option<Duty>,
 }
 
 impl Task {
@@ -151,7 +153,7 @@ impl Task {
             subject: None,
             step: None,
             member: None,
-            can_be_ticked: false,
+            tickable_duty: None,
         }
     }
 
@@ -212,7 +214,7 @@ impl Task {
 
     /// Whether it is done outside the service, so that marking it as done is all there is to do here.
     pub(crate) fn is_only_ticked(&self) -> bool {
-        self.can_be_ticked && self.button == duty_words::TICK
+        self.tickable_duty.is_some() && self.button == duty_words::TICK
     }
 
     /// Unique in the estate, and the same from day to day and for every reader.
@@ -250,8 +252,14 @@ impl Task {
 /// Sorts by urgency and date. Of tasks that are equal in both, what a voting needs comes first, and the others stay in the order
 /// in which they are best done.
 pub(super) fn sort_by_urgency(tasks: &mut [Task], today: Date) {
+    // High stakes make a task pressing weeks ahead. What is due before it must not stand below it.
+    let horizon = tasks.iter().filter(|task| task.rate_urgency(today) == Urgency::Soon).filter_map(|task| task.due).max();
     tasks.sort_by_key(|task| {
         let undated = if task.stakes == Stakes::Vote { today } else { Date::MAX };
-        (task.rate_urgency(today), task.due.unwrap_or(undated), task.stakes != Stakes::Vote)
+        let urgency = match task.rate_urgency(today) {
+            Urgency::Normal if task.due.is_some() && task.due < horizon => Urgency::Soon,
+            urgency => urgency,
+        };
+        (urgency, task.due.unwrap_or(undated), task.stakes != Stakes::Vote)
     });
 }

@@ -48,7 +48,7 @@ pub(crate) use origin::{find_in_lineage, record_origin};
 pub(crate) use petition::link_petition;
 pub(crate) use plan::{
     CalendarPlan, Milestone, find_nomination_end, list_milestones, local_day, plan_calendar, plan_first_assembly,
-    propose_nomination_dates, propose_voting_year, read_history,
+    propose_nomination_dates, propose_voting_year, read_history, read_prospect,
 };
 pub(crate) use reasons::{WaiverReasons, explain_latest_end, explained_error, explanation, refused_period};
 pub(crate) use result::{

@@ -6,7 +6,7 @@ use crate::assembly::convener::Convener;
 use crate::assembly::course::{NoticeRecord, Phase};
 use crate::assembly::duties::Duty;
 use crate::assembly::plan::{History, Planner, Stage, Voting};
-use crate::election::rules::CalendarFault;
+use crate::election::rules::{CalendarFault, RuleSet};
 use crate::flows::accounts::{communities, estate_rules};
 use crate::flows::base::law;
 use crate::flows::owners::rolls;
@@ -112,12 +112,17 @@ pub(crate) fn plan_first_assembly(ctx: &mut Context<'_>, community: &Community) 
     Ok(plan().unwrap_or_default())
 }
 
+/// The rules and the history of a poll that is begun today.
+pub(crate) fn read_prospect(ctx: &mut Context<'_>, community: &Community, elects: bool) -> Result<(RuleSet, History)> {
+    let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &community.rules)?)?;
+    Ok((rules, History::new(communities::local_date(community, ctx.now)?, None, elects)))
+}
+
 /// The year in which the owners would vote on a poll that is begun today, for its title.
 pub(crate) fn propose_voting_year(ctx: &mut Context<'_>, community: &Community, elects: bool) -> Result<i16> {
-    let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &community.rules)?)?;
-    let today = communities::local_date(community, ctx.now)?;
-    let stages = Planner::new(rules.rules()).plan(&History::new(today, None, elects)).unwrap_or_default();
-    Ok(stages.iter().find(|stage| stage.phase == Phase::Open).map_or(today, |stage| stage.from).year())
+    let (rules, history) = read_prospect(ctx, community, elects)?;
+    let stages = Planner::new(rules.rules()).plan(&history).unwrap_or_default();
+    Ok(stages.iter().find(|stage| stage.phase == Phase::Open).map_or(history.today, |stage| stage.from).year())
 }
 
 /// The announced deadline for nominations. `None` outside the nomination phase.

@@ -10054,8 +10054,11 @@ export interface components {
             step?: "publish_roll" | "open_nomination" | "publish_candidates" | "announce" | "open" | "extend" | "close" | "count" | "publish_result" | "make_final" | "file" | "go_back" | "cancel" | "excuse_notice";
             /** @description What tells it from others of its kind: the subject of a duty, the kind of a notice, or the id of a member. */
             subject?: string;
-            /** @description Whether the caller can mark it as done, with `kind` as the duty and with `subject`. */
-            takes_tick: boolean;
+            /**
+             * @description The duty that the caller can mark as done, together with `subject`. Missing if the task takes no mark.
+             * @enum {string}
+             */
+            tickable_duty?: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement" | "follow_decision";
             title: components["schemas"]["Words"];
             /** @enum {string} */
             urgency: "blocking" | "overdue" | "soon" | "normal" | "optional";
@@ -13823,11 +13826,19 @@ export interface components {
              *     petition is handed in with the support of a threshold. Otherwise an initiator could look up any neighbour's area.
              */
             area_is_withheld: boolean;
+            /** @description The id of the newest poll that was to answer it and was cancelled, while there is no `answering_poll`. */
+            cancelled_poll?: string;
             /**
              * Format: date-time
              * @description When the petition expires, unless it is handed in earlier.
              */
             closes_at: string;
+            /**
+             * Format: int64
+             * @description How many days `voting_day`, or else today, lies after `due`. Missing if it does not, and if there is no
+             *     `voting_day` and a supervisor has marked the duty as done.
+             */
+            days_late?: number;
             /** @description SHA-256 of the table that was handed in. */
             digest?: string;
             due?: components["schemas"]["DueDay"];
@@ -13869,6 +13880,11 @@ export interface components {
             /** @description The text that the initiator wrote. */
             text: string;
             threshold: components["schemas"]["PetitionThreshold"];
+            /**
+             * Format: date
+             * @description The announced first day of the voting of `answering_poll`. Missing if the voting has not begun at its time.
+             */
+            voting_day?: string;
         };
         /** @description The reply to a request for a code. It does not reveal whether a code was sent. */
         PetitionChallenge: {
@@ -14440,6 +14456,11 @@ export interface components {
              * @description The number of owners on the newest roll. Missing without a roll.
              */
             owners?: number;
+            /**
+             * Format: date
+             * @description The day by which the staff answer a change of number that is asked for now.
+             */
+            phone_change_due?: string;
             /** @description The estate's public polls, newest first. */
             polls: components["schemas"]["EstatePoll"][];
         };
@@ -16670,6 +16691,11 @@ export interface components {
         /** @description The turnout during the voting. */
         VotingNow: {
             entitled: components["schemas"]["Counted"];
+            /**
+             * Format: date-time
+             * @description The latest end to which the voting can be extended. Missing if no extension is allowed, or the only one was made.
+             */
+            extend_until?: string;
             /** @description The minimum turnout for a valid vote: two thirds of the people and two thirds of the area. */
             needed: components["schemas"]["Counted"];
             took_part: components["schemas"]["Counted"];

@@ -66,13 +66,23 @@ export function describeThreshold(threshold: Petition['threshold']): Said {
 /** Says who must act on a petition that was handed in, and by when. */
 export function describeDue({ kind, answering_poll: poll }: Petition, day: string): Said {
   const { zh, en } = dayNamed(day);
-  if (poll) return said(`投票最晚应在 ${zh}开始。`, `The voting is to begin by ${en}.`);
+  if (poll) return said(`开始投票的期限是 ${zh}。`, `The limit for the voting to begin is ${en}.`);
   return kind === 'first_meeting'
     ? said(`请街道在 ${zh}以前（含当天）组建筹备组。`, `The subdistrict office is to form a preparatory group by ${en}.`)
     : said(
         `请业委会在 ${zh}以前（含当天）组织召开业主大会。到期不办的，业主可以找街道。`,
         `The committee is to call the assembly by ${en}. If it does not, owners can turn to the subdistrict office.`,
       );
+}
+
+/** Says how the answer stands to the petition's day, if there is anything to say. */
+export function describeLateness({ voting_day: votingDay, days_late: days }: Petition): Said | undefined {
+  const late = days === 1 ? said('1 天', '1 day') : days && said(`${days} 天`, `${days} days`);
+  if (!votingDay) return late ? said(`这个日子已经过了 ${late.zh}。`, `That day passed ${late.en} ago.`) : undefined;
+  const { zh, en } = dayNamed(votingDay);
+  return late
+    ? said(`公告的开始日期是 ${zh}，晚了 ${late.zh}。`, `It was announced for ${en}, ${late.en} late.`)
+    : said(`公告的开始日期是 ${zh}。`, `It was announced for ${en}.`);
 }
 
 /** Shown instead of the legal source when no local law sets the deadline. Saying only "a default" would suggest that the duty itself is optional. */

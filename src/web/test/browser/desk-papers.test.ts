@@ -251,6 +251,8 @@ it('the chair sees what is missing and where, and extends the voting', async () 
   await day.fill(new Date(Date.parse(await day.inputValue()) + 2 * 86_400_000).toISOString().slice(0, 10));
   await presses(page, '延长投票');
   await page.getByText('已经延长。').waitFor();
+  // The rules allow one extension.
+  await page.getByRole('button', { name: '延长投票' }).first().waitFor({ state: 'detached' });
 });
 
 it('a member notes a delivery, finds it in the list, and takes it back', async () => {

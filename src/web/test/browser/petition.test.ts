@@ -294,6 +294,35 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await tick.click();
   await tap(chair, '确实办完了');
   await tick.waitFor({ state: 'detached' });
+
+  // Cancelling the vote that answers it is warned of, and stays in sight beside the petition.
+  const base = `/api/v1/communities/${estate.community}`;
+  const [petition] = (await estate.chair.ok<{ items: { id: string }[] }>('GET', `${base}/petitions`)).items;
+  const [version] = (await estate.chair.ok<{ items: { id: string }[] }>('GET', `${base}/roll/versions`)).items;
+  const items = [{ type: 'matter', subject: 'other_major', title: '是否审计公共收益', text: '费用从公共收益支出。' }];
+  const body = { title: '临时会议', convener: 'owners_committee', items, petition: petition?.id ?? '' };
+  const { id: poll } = await estate.chair.ok<{ id: string }>('POST', `${base}/polls`, { body });
+  await estate.chair.change('POST', `${base}/polls/${poll}/publish-roll`, { roll_version: version?.id ?? '' });
+  await chair.goto(`${program.url}/desk#/c/${estate.community}/p/${poll}`);
+  await chair.reload();
+  await chair.getByText('退回或取消').click();
+  await tap(chair, '取消这次表决');
+  const dialog = chair.getByRole('dialog');
+  await dialog.getByText('联名的期限不会重算').waitFor();
+  await dialog.getByRole('textbox').fill('事项写错了');
+  await dialog.getByRole('button', { name: '取消这次表决' }).click();
+  await chair.getByRole('heading', { name: /^告诉业主/ }).waitFor();
+  // Its texts can be found again later.
+  for (const [tab, name] of [
+    ['以往的表决', '查看或重新开始'],
+    ['联名', '用上次的内容重新发起'],
+  ] as const) {
+    await goTo(chair, '小区事务', tab);
+    await chair.getByRole('link', { name }).click();
+    await chair.getByRole('button', { name: '用这些内容重新开始' }).waitFor();
+  }
+  await office.reload();
+  expect(await office.getByRole('link', { name: '看取消的原因' }).getAttribute('href')).toBe(`/p/${poll}`);
 });
 
 itOn('SQLite', 'a first assembly is asked for without a roll, and checked once there is one', async (program) => {

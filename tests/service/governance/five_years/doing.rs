@@ -87,7 +87,7 @@ impl<'s> Estate<'s> {
             "fill_seat" => drop(chair.post(&self.term_path("/polls"), &json!({ "purpose": "by_election" })).ok(201)),
             "begin_renewal" => drop(chair.post(&self.term_path("/polls"), &json!({ "purpose": "renewal" })).ok(201)),
             kind @ ("tell_residents" | "return_papers" | "file_change" | "report_decision") => {
-                assert_eq!(task["takes_tick"], true, "{task}");
+                assert_eq!(task["tickable_duty"], kind, "{task}");
                 chair.request("PUT", &format!("{path}/duties/{kind}/{}/tick", text(&task["subject"]))).send().ok(204);
             }
             _ => self.perform_in_poll(task),

@@ -16,7 +16,7 @@ use crate::assembly::course::Phase;
 use crate::flows::Error;
 use crate::flows::accounts::communities;
 use crate::flows::governance::{board, lost_periods};
-use crate::flows::owners::rolls;
+use crate::flows::owners::{claims, rolls};
 use crate::flows::voting::polls;
 use crate::store::Millis;
 use crate::store::accounts::community::Community;
@@ -64,6 +64,9 @@ struct PublicEstate {
     /// The restores of the last year, oldest first. Missing if there was none.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     lost_periods: Option<Vec<LostPeriod>>,
+    /// The day by which the staff answer a change of number that is asked for now.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    phone_change_due: Option<String>,
 }
 
 /// The time between a backup and its restore. Answers to lists, signatures, withdrawals, issues and entries of the board from this
@@ -141,7 +144,9 @@ fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
         let last_accounts = LastAccounts::find(ctx, &id)?;
         let periods: Vec<LostPeriod> = lost_periods::list(ctx, created_at)?.into_iter().map(LostPeriod::from).collect();
         let lost_periods = Some(periods).filter(|periods| !periods.is_empty());
-        reply::json(200, &PublicEstate { id, name, address, owners, buildings, polls, last_accounts, lost_periods })
+        let phone_change_due = claims::to_due_day(now).map(|day| day.to_string());
+        let estate = PublicEstate { id, name, address, owners, buildings, polls, last_accounts, lost_periods, phone_change_due };
+        reply::json(200, &estate)
     })
 }
 

@@ -18,6 +18,7 @@ use crate::assembly::petition::{PetitionKind, round_area};
 use crate::election::rules::Ruled;
 use crate::election::weight::Weight;
 use crate::flows::governance::lists::table;
+use crate::flows::governance::petitions::answer::load_answer;
 use crate::flows::governance::petitions::tally::SignatureTally;
 use crate::flows::governance::petitions::{Petition, PetitionState, disclosure, evidence, initiator, signatures, supervision};
 use crate::flows::{Context, Result};
@@ -142,6 +143,16 @@ pub(super) struct PetitionView {
     /// The id of the newest public poll that answers it, unless that was cancelled.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     answering_poll: Option<String>,
+    /// The id of the newest poll that was to answer it and was cancelled, while there is no `answering_poll`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    cancelled_poll: Option<String>,
+    /// The announced first day of the voting of `answering_poll`. Missing if the voting has not begun at its time.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    voting_day: Option<String>,
+    /// How many days `voting_day`, or else today, lies after `due`. Missing if it does not, and if there is no
+    /// `voting_day` and a supervisor has marked the duty as done.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    days_late: Option<i64>,
 }
 
 impl PetitionView {
@@ -161,6 +172,8 @@ impl PetitionView {
             }
             ViewerRole::Initiator | ViewerRole::Supervisor => (sum.area, false),
         };
+        let due = petition.find_due_day(ctx)?;
+        let answer = load_answer(ctx, petition, due.as_ref().map(|due| due.value))?;
         Ok(Self {
             id: row.id.clone(),
             kind: row.kind,
@@ -178,11 +191,14 @@ impl PetitionView {
             area_is_withheld,
             reached: signed_weight.map(|signed_weight| petition.reaches_threshold(signed_weight, entitled_weight)),
             handed_in_at: row.handed_in_at.map(to_rfc3339),
-            due: petition.find_due_day(ctx)?.map(|due| DueDay::new(due.value, &due)),
+            due: due.map(|due| DueDay::new(due.value, &due)),
             digest: list.figures.digest.map(|digest| digest.to_string()),
             signed_end: list.figures.end.map(ListSignedEnd::from),
             tells_owner: initiator::can_notify_owners(ctx, petition)?,
-            answering_poll: petition.find_answering_poll(ctx)?,
+            answering_poll: answer.poll,
+            cancelled_poll: answer.cancelled_poll,
+            voting_day: answer.voting_day.map(|day| day.to_string()),
+            days_late: answer.days_late,
         })
     }
 

@@ -61,6 +61,9 @@ struct VotingProgress {
     entitled: PeopleAndArea,
     /// The minimum turnout for a valid vote: two thirds of the people and two thirds of the area.
     needed: PeopleAndArea,
+    /// The latest end to which the voting can be extended. Missing if no extension is allowed, or the only one was made.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    extend_until: Option<String>,
 }
 
 /// The progress of the count: paper ballots and trustees.
@@ -184,7 +187,13 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let milestones = milestones.into_iter().map(to_view).collect();
         let (voting, counting) = match phase_progress {
             Some(PhaseProgress::Voting { turnout: Turnout { took_part, entitled }, required_turnout: needed }) => {
-                let progress = VotingProgress { took_part: took_part.into(), entitled: entitled.into(), needed: needed.into() };
+                let extend_until = poll.course.latest_end().filter(|_| poll.course.extended().is_none()).map(to_rfc3339);
+                let progress = VotingProgress {
+                    took_part: took_part.into(),
+                    entitled: entitled.into(),
+                    needed: needed.into(),
+                    extend_until,
+                };
                 (Some(progress), None)
             }
             Some(PhaseProgress::Counting {

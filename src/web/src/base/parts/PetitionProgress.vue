@@ -4,8 +4,7 @@ import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { area, people, shortPercent } from '../figures.ts';
 import { say } from '../lang.ts';
-import { DEFAULT_PERIOD_NOTES, describeDue, describeThreshold, isBinding, type Petition } from '../petition.ts';
-import { serviceNow } from '../service.ts';
+import { DEFAULT_PERIOD_NOTES, describeDue, describeLateness, describeThreshold, isBinding, type Petition } from '../petition.ts';
 import ShareMeter from './ShareMeter.vue';
 import '../styles/petition.css';
 
@@ -22,7 +21,8 @@ const T = {
   ),
   isEnough: said('签名已经够了。', 'There are enough signatures.'),
   areaShort: said('人数已够，面积还不够，请再找几户。', 'Enough people have signed, but not with enough area: ask a few more.'),
-  isPast: said('这个日子已经过了。', 'That day has passed.'),
+  wasCancelled: said('按这份联名发起的表决已经取消，要重新发起。', 'The vote on this petition was cancelled, and has to be begun again.'),
+  seeReason: said('看取消的原因', 'See why'),
   notCounted: said('不看这一项', 'does not count here'),
   uncheckedNote: said(
     '未核对：发起时小区还没有业主名册，总数、姓名和面积都是各人自己填的。',
@@ -68,7 +68,7 @@ const thresholdText = computed(() => {
   const [peopleText, areaText] = [people(petition.entitled.people), area(petition.entitled.area)];
   return said(`全体业主 ${peopleText.zh}、${areaText.zh}。${zh}。`, `All owners: ${peopleText.en}, ${areaText.en}. ${en}.`);
 });
-const isPast = (day: string): boolean => serviceNow() > Date.parse(`${day}T23:59:59+08:00`);
+const lateness = computed(() => describeLateness(petition));
 </script>
 
 <template>
@@ -83,9 +83,12 @@ const isPast = (day: string): boolean => serviceNow() > Date.parse(`${day}T23:59
   <p v-if="areaVerdict" class="small"><b>{{ say(areaVerdict) }}</b> {{ say(T.areaWithheld) }}</p>
   <p class="small">{{ say(thresholdText) }}<br /><span class="soft" lang="zh-CN">{{ petition.threshold.citation.source }}</span></p>
   <p v-if="!petition.has_roll" class="panel warn small">{{ say(T.uncheckedNote) }}</p>
+  <p v-if="petition.cancelled_poll" class="panel warn small">
+    {{ say(T.wasCancelled) }} <a :href="`/p/${encodeURIComponent(petition.cancelled_poll)}`">{{ say(T.seeReason) }}</a>
+  </p>
   <p v-if="petition.due">
-    <b>{{ say(describeDue(petition, petition.due.day)) }}</b>{{ ' '
-    }}<b v-if="!petition.answering_poll && isPast(petition.due.day)" class="is-warn">{{ say(T.isPast) }}</b><br />
+    <b>{{ say(describeDue(petition, petition.due.day)) }}</b>{{ ' ' }}<b v-if="lateness" :class="{ 'is-warn': petition.days_late }">{{ say(lateness) }}</b><br
+    />
     <span v-if="petition.due.citation.basis === 'A'" class="soft small">{{
       say(DEFAULT_PERIOD_NOTES[petition.kind === 'first_meeting' ? 'form_group' : 'answer_petition'])
     }}</span>

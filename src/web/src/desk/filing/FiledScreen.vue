@@ -31,6 +31,7 @@ const asked = ask(async () => (await listPolls(community)).filter(({ state }) =>
             <RouterLink class="small-button" :to="linkTo('result', community, own.id)">{{ say(T.result) }}</RouterLink>
             <RouterLink class="small-button" :to="linkTo('filing', community, own.id)">{{ say(T.heading) }}</RouterLink>
           </template>
+          <RouterLink v-else class="small-button" :to="linkTo('', community, own.id)">{{ say(T.toCancelled) }}</RouterLink>
         </li>
       </ul>
     </section>

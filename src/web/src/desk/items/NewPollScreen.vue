@@ -86,7 +86,8 @@ function begin(usual: Convener, text: Partial<PollText> = {}): void {
 }
 
 const lead = takeFollowUp('poll');
-if (lead) {
+// Whoever comes from the same petition again goes on with what they began.
+if (lead && !(own.fields.begun && lead.petition && lead.petition === own.fields.petition)) {
   const questions = [...own.fields.questions, { ...newQuestion('other_major', own.fields.questions), title: lead.text ? '' : lead.title }];
   // What somebody has begun to write here stays, and the issue becomes one more question.
   if (own.fields.begun) own.fields.questions = questions;

@@ -15,7 +15,7 @@ import { startPollWithText } from '../issues/follow-up.ts';
 import { linkTo } from '../link.ts';
 import TakeDownButton from '../take-downs/TakeDownButton.vue';
 import VerdictCard from '../term/VerdictCard.vue';
-import { isInGroup, tasksOf, usePlace } from '../work.ts';
+import { isInGroup, tasksOf, usePlace, type Task } from '../work.ts';
 import './petitions.css';
 import SignatureTable from './SignatureTable.vue';
 import { citePetition, T } from './words.ts';
@@ -28,6 +28,10 @@ const handedInCount = computed(() => petitionsQuery.value?.items.filter((petitio
 
 /** The id of the running poll that answers a petition. */
 const findPoll = ({ id }: Petition): string | undefined => tasksOf(place.community.value)?.polls.find(({ petition }) => petition === id)?.id;
+
+/** The committee has to begin weeks before the petition's limit. */
+const findTasks = ({ id }: Petition): Task[] =>
+  tasksOf(place.community.value)?.tasks.filter(({ kind, subject }) => kind === 'begin_for_petition' && subject === id) ?? [];
 
 function callAssembly(petition: Petition): void {
   startPollWithText(T.extraordinaryAssembly.zh, citePetition(petition), petition.id);
@@ -52,6 +56,9 @@ function callAssembly(petition: Petition): void {
         </p>
         <template v-if="!may_read_names && isInGroup(place.community.value)">
           <RouterLink v-if="findPoll(petition)" class="button" :to="linkTo('', community, findPoll(petition))">{{ say(T.toPoll) }}</RouterLink>
+          <RouterLink v-else-if="petition.cancelled_poll" class="button" :class="{ main: index === 0 }" :to="linkTo('', community, petition.cancelled_poll)">{{
+            say(T.beginAgain)
+          }}</RouterLink>
           <button v-else-if="petition.kind === 'meeting'" type="button" class="button" :class="{ main: index === 0 }" @click="callAssembly(petition)">{{
             say(T.callAssembly)
           }}</button>
@@ -61,6 +68,9 @@ function callAssembly(petition: Petition): void {
           <RouterLink v-else class="button" :to="linkTo('polls/new', community)">{{ say(T.newPoll) }}</RouterLink>
         </template>
       </header>
+      <p v-for="task in findTasks(petition)" :key="task.key" class="panel warn"
+        ><b>{{ say(task.hint) }}</b><template v-for="detail in task.details" :key="detail.en"><br />{{ say(detail) }}</template></p
+      >
       <p v-if="petition.text" class="panel demand" lang="zh-CN">{{ petition.text }}</p>
       <TakenDownNote :mark="petition.taken_down" />
       <TakeDownButton

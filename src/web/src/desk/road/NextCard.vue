@@ -56,7 +56,7 @@ const classOf = (index: number): string => (index === 0 && !line && next.value.s
     <template #buttons>
       <StepButton v-if="next.step === 'main'" :progress="progress" main @done="$emit('done')" />
       <TaskButton v-else-if="line" :line="line" is-main />
-      <TickButton v-if="line?.task.takes_tick && !line.task.only_tick" :line="line" />
+      <TickButton v-if="line?.task.tickable_duty && !line.task.only_tick" :line="line" />
       <template v-for="(way, index) in ways" :key="way.name.en">
         <a v-if="'href' in way" :class="classOf(index)" :href="way.href">{{ say(way.name) }}</a>
         <RouterLink v-else :class="classOf(index)" :to="linkTo(way.path, progress.poll.community, way.of === 'community' ? '' : progress.poll.id)">{{

@@ -19,6 +19,7 @@ const { community, poll, version, earlier } = defineProps<{
   version: string;
   /** The states to which it can return; none to cancel it. */
   earlier: readonly Earlier[];
+  answersPetition: boolean;
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const to = ref<Earlier | ''>(earlier.length === 1 ? (earlier[0] ?? '') : '');
@@ -42,6 +43,7 @@ const change = (): Promise<void> =>
       <FormProblem :problem="problem" />
       <p v-if="cancels" class="panel warn">{{ say(T.cancelNote) }}</p>
       <ChoiceField v-else v-model="to" :label="say(T.backTo)" :choices="choices" />
+      <p v-if="cancels && answersPetition">{{ say(T.cancelPetitionNote) }}</p>
       <TextField v-model="reason" :label="say(cancels ? T.cancelWhy : T.backWhy)" :lines="3" :most="1000" :wrong="wrong['reason'] ?? ''" />
       <div class="actions">
         <button type="submit" class="button danger" :disabled="sending">{{ say(cancels ? T.cancel : T.back) }}</button>

@@ -22,7 +22,7 @@ import { listTasks } from '../today/tasks.ts';
 import TaskLines from '../today/TaskLines.vue';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
-import { isDue, loadTasks, loadWork, rolesIn, usePlace } from '../work.ts';
+import { isDue, loadTasks, loadWork, rolesIn, tasksOf, usePlace } from '../work.ts';
 import { mayOpen } from './access.ts';
 import ClockPart from './ClockPart.vue';
 import { closeOf, listDates, withShortDays } from './dates.ts';
@@ -49,6 +49,7 @@ const tasks = computed(() => listTasks(place.community.value, (task) => task.pol
 const first = computed(() => tasks.value.find(({ task }) => isDue(task)));
 const further = computed(() => tasks.value.filter((line) => line !== first.value));
 const hasLapsed = computed(() => first.value?.task.kind === 'cancel_lapsed');
+const awaitsNotice = computed(() => first.value?.task.kind === 'post_cancellation');
 /** Without the one that the card above is about. */
 const blockers = computed(() => {
   const shown = REMOVED_BLOCKERS[first.value?.task.kind ?? ''];
@@ -68,6 +69,8 @@ const milestones = computed(() => {
 
 /** The proposed days may be too late for the petition that the poll answers. */
 const petitionWarning = computed(() => asked.value?.road.warnings.find(({ code }) => code === 'petition_limit'));
+
+const answersPetition = computed(() => tasksOf(place.community.value)?.polls.find(({ id }) => id === poll)?.petition !== undefined);
 
 const EARLIER = ['draft', 'roll_published', 'nominating'] as const;
 const earlier = computed(() => {
@@ -127,9 +130,17 @@ async function done(): Promise<void> {
       <div>
         <NextCard :progress="progress" :line="first" :offers-early-step="!earlyStep" @done="refresh">
           <template #buttons>
-            <button v-if="leads && state === 'cancelled'" type="button" class="button main" :disabled="sending" @click="beginAgain">{{
-              say(T.beginAgain)
-            }}</button>
+            <button
+              v-if="leads && state === 'cancelled'"
+              type="button"
+              class="button"
+              :class="{ main: !awaitsNotice }"
+              :disabled="sending"
+              @click="beginAgain"
+              >{{
+                say(T.beginAgain)
+              }}</button
+            >
           </template>
         </NextCard>
         <section v-if="blockers.length > 0 || needsOffers" class="card">
@@ -176,6 +187,7 @@ async function done(): Promise<void> {
       :poll="poll"
       :version="progress.version"
       :earlier="open === 'back' ? earlier : []"
+      :answers-petition="answersPetition"
       @close="open = undefined"
       @done="done"
     />

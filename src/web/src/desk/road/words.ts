@@ -117,6 +117,10 @@ export const T = {
     '取消以后不能恢复，要重新开始。已经有人投票的，投的票都不作数。',
     'A cancelled vote cannot be resumed; a new one begins from the start. Any votes that were cast do not count.',
   ),
+  cancelPetitionNote: said(
+    '这次表决是按业主的联名发起的。取消以后还要重新发起，联名的期限不会重算；业主在联名的页面上看得到取消了。',
+    'This vote answers a petition, so it will have to be begun again. The petition’s limit stays, and its page tells the owners of the cancellation.',
+  ),
   otherSteps: said('退回或取消', 'Go back or cancel'),
   done: said('已完成', 'Done'),
   announced: said(

@@ -23,7 +23,7 @@ const about = computed(() => {
   return (estate?.community === line.community && title?.startsWith(estate.name) && title.slice(estate.name.length)) || title;
 });
 /** The task has a screen, but may also have been done outside the service. */
-const hasSecondWay = computed(() => task.value.mine && task.value.takes_tick && !task.value.only_tick);
+const hasSecondWay = computed(() => task.value.mine && task.value.tickable_duty !== undefined && !task.value.only_tick);
 const isUnfolded = ref(false);
 </script>
 

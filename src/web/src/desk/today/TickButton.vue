@@ -25,11 +25,11 @@ const T = {
     'It is done once the assembly is called. The mark only ends the reminder: owners still see the petition and its period.',
   ),
 };
-const note = computed(() => (line.task.kind === 'answer_petition' ? T.petitionNote : T.note));
+const note = computed(() => (line.task.tickable_duty === 'answer_petition' ? T.petitionNote : T.note));
 const showsConfirmation = ref(false);
 
 async function markAsDone(): Promise<void> {
-  const { kind: duty, subject = '', title } = line.task;
+  const { tickable_duty: duty = '', subject = '', title } = line.task;
   const params = { path: { community: line.community, duty, subject } };
   await api.PUT(ROUTE, { params });
   showsConfirmation.value = false;

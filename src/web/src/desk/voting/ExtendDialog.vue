@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Moves the end of the voting. */
 import { CalendarPlus, TriangleAlert } from 'lucide';
-import { ref } from 'vue';
+import { computed, ref } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -21,7 +21,10 @@ const { progress } = defineProps<{ progress: Progress }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const end = closeOf(progress.poll);
 const until = ref(end ?? '');
-const describeEnd = ({ zh, en }: Said): Said => said(`现在定在 ${zh} 截止，请选一个更晚的时间。`, `It now ends on ${en}. Choose a later time.`);
+const latest = progress.road.voting?.extend_until;
+const isLater = computed(() => Date.parse(until.value) > Date.parse(end ?? ''));
+const describeEnds = (present: Said, last: Said): Said =>
+  said(`现在定在 ${present.zh} 截止。请选一个更晚的时间，最晚到 ${last.zh}。`, `It now ends on ${present.en}. Choose a later time, up to ${last.en}.`);
 const { sending, problem, wrong, send } = useForm();
 const extend = (): Promise<void> =>
   send(async () => {
@@ -35,12 +38,12 @@ const extend = (): Promise<void> =>
 <template>
   <DialogFrame :heading="say(T.extend)" :icon="CalendarPlus" @close="$emit('close')">
     <form @submit.prevent="extend">
-      <p v-if="end">{{ say(describeEnd(deadline(end))) }}</p>
+      <p v-if="end && latest">{{ say(describeEnds(deadline(end), deadline(latest))) }}</p>
       <TimeField v-model="until" ends :label="say(T.newEnd)" :wrong="wrong['until']" />
       <p class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(T.extendNote) }}</p>
       <FormProblem :problem="problem" />
       <div class="actions">
-        <button type="submit" class="button main" :disabled="sending">{{ say(T.extend) }}</button>
+        <button type="submit" class="button main" :disabled="sending || !isLater">{{ say(T.extend) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
       </div>
     </form>

@@ -82,7 +82,9 @@ async function refresh(): Promise<void> {
     <template v-else>
       <PageActions>
         <GroupPostButton v-if="isOpen" :post="writePollPost(value.progress)" />
-        <button v-if="leads && isOpen" type="button" class="button" @click="extending = true"><AppIcon :icon="CalendarPlus" />{{ say(T.extend) }}</button>
+        <button v-if="leads && value.progress.road.voting?.extend_until" type="button" class="button" @click="extending = true"
+          ><AppIcon :icon="CalendarPlus" />{{ say(T.extend) }}</button
+        >
         <button v-if="isOpen" type="button" class="button" @click="refresh"><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button>
         <button type="button" class="button" :disabled="sending" @click="save"><AppIcon :icon="Download" />{{ say(W.saveSheet) }}</button>
       </PageActions>

@@ -5,7 +5,7 @@ import { reactive, ref, shallowReactive } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
 import { forgetDraft, keepDraft } from '../../base/draft.ts';
-import { day, room, short } from '../../base/figures.ts';
+import { dayNamed, room, short } from '../../base/figures.ts';
 import { useForm, type Form } from '../../base/form.ts';
 import FlatField from '../../base/identity/FlatField.vue';
 import { findFlatComplaint, loadIdentity, saveIdentity, type IdentityProof } from '../../base/identity/identity.ts';
@@ -15,7 +15,6 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { serviceNow } from '../../base/service.ts';
 import { isToldBySms } from '../../base/sms-promise.ts';
 import '../../public/claims/claims.css';
 import { attachPhotos, cleanPhone, fileClaim, requestCode, requestPass } from '../../public/claims/claims.ts';
@@ -43,9 +42,7 @@ const T = {
   noCode: said('不填验证码也能提交，由工作人员核对号码。', 'You can hand it in without one, and the staff check the number.'),
   withoutCode: said('不用验证码，直接提交', 'Hand in without a code'),
 };
-/** The time that the service gives the staff. public-kept.test.ts compares the day that is promised here with the service's. */
-const DUE_MS = 3 * 86_400_000;
-const dueDay = short(day(new Date(serviceNow() + DUE_MS).toISOString()));
+const dueDay = estate.phone_change_due && short(dayNamed(estate.phone_change_due));
 const PAPERS = [
   { kind: 'deed', missing: said('拍房产证', 'Title deed'), taken: said('房产证已拍', 'Deed added') },
   { kind: 'card', missing: said('拍身份证', 'ID card'), taken: said('身份证已拍', 'ID card added') },
@@ -144,7 +141,7 @@ const fileWithoutCode = (): Promise<void> => send(() => file(key));
           </label>
         </div>
       </fieldset>
-      <p class="small">{{ say(T.checkedBy) }}<b>{{ say(T.due(dueDay)) }}</b>{{ say(isToldBySms('claim') ? T.bySms : T.withoutSms) }}</p>
+      <p class="small">{{ say(T.checkedBy) }}<b v-if="dueDay">{{ say(T.due(dueDay)) }}</b>{{ say(isToldBySms('claim') ? T.bySms : T.withoutSms) }}</p>
       <RunningVoteNote :estate="estate" />
       <p v-if="!isEditing" class="claim-links small"><a :href="linkTo('register', 'find')">{{ say(W.mine) }}</a></p>
       <template v-if="hasNoCode">

@@ -1,0 +1,54 @@
+//! What has become of a petition that was handed in: the poll that answers it, and whether that is in time.
+
+use jiff::civil::Date;
+
+use crate::assembly::course::Phase;
+use crate::flows::accounts::communities;
+use crate::flows::governance::petitions::Petition;
+use crate::flows::voting::polls;
+use crate::flows::{Context, Error, Result};
+use crate::store::TextEnum as _;
+use crate::store::accounts::community;
+use crate::store::governance::duty_tick::{self, DutyHolder};
+use crate::store::governance::petition;
+
+/// The state of the answer to a petition.
+#[derive(Default)]
+pub(crate) struct Answer {
+    /// The id of the public poll that answers it.
+    pub(crate) poll: Option<String>,
+    /// The id of the newest poll that was to answer it and was cancelled, until another one is public.
+    pub(crate) cancelled_poll: Option<String>,
+    /// The first day of the voting, once it is announced.
+    pub(crate) voting_day: Option<Date>,
+    /// How many days that day, or else today, lies after the limit. `None` if it does not.
+    pub(crate) days_late: Option<i64>,
+}
+
+/// `limit` is the petition's [due day](Petition::find_due_day).
+pub(crate) fn load_answer(ctx: &mut Context<'_>, petition: &Petition, limit: Option<Date>) -> Result<Answer> {
+    let (row, mut answer) = (&petition.row, Answer::default());
+    if row.handed_in_at.is_none() {
+        return Ok(answer);
+    }
+    let community = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
+    if let Some(id) = petition::find_answering_poll(ctx.conn, &row.community_id, &row.id)? {
+        let poll = polls::load_as_system(ctx, &id)?;
+        if poll.phase() == Phase::Cancelled {
+            answer.cancelled_poll = Some(id);
+        } else {
+            // A voting that has not begun at its time has no day any more.
+            let meeting = poll.course.announced().filter(|meeting| poll.phase() != Phase::Announced || ctx.now < meeting.opens);
+            answer.voting_day = meeting.map(|meeting| polls::local_day(&poll, meeting.opens)).transpose()?;
+            answer.poll = Some(id);
+        }
+    }
+    // The assembly may have met without this service. Only a supervisor's word for that counts.
+    let is_tick = |(duty, subject): &(String, String)| duty == row.kind.duty().as_str() && *subject == row.id;
+    if answer.voting_day.is_none() && duty_tick::list(ctx.conn, &row.community_id, DutyHolder::Supervisor)?.iter().any(is_tick) {
+        return Ok(Answer { cancelled_poll: None, ..answer });
+    }
+    let day = answer.voting_day.map_or_else(|| communities::local_date(&community, ctx.now), Ok)?;
+    answer.days_late = limit.map(|limit| day.duration_since(limit).as_hours().div_euclid(24)).filter(|days| *days > 0);
+    Ok(answer)
+}

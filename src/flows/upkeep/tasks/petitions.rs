@@ -1,0 +1,125 @@
+//! The committee's tasks for a petition. Its limit is the first day of the voting, which takes weeks of notices. So each task on
+//! the way has the last day that still keeps the limit.
+
+use jiff::civil::Date;
+
+use crate::assembly::course::{LegalPeriod, Phase};
+use crate::assembly::plan::{History, Planner};
+use crate::election::language::Text;
+use crate::flows::governance::duties::OpenDuty;
+use crate::flows::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::flows::upkeep::tasks::task::{GROUP, Stakes, Task};
+use crate::flows::upkeep::tasks::{days, describe_duty};
+use crate::flows::voting::polls::{self, Poll};
+use crate::flows::{Context, Result};
+use crate::store::accounts::community::Community;
+use crate::store::voting::poll_step::StepAction;
+
+/// How a poll's plan stands to its petition.
+pub(super) struct PetitionPlan {
+    today: Date,
+    /// The last day on which the voting may begin.
+    limit: Date,
+    /// The day on which it is planned to begin.
+    voting_day: Date,
+    /// The last day for the poll's next step and its notice.
+    step_day: Date,
+}
+
+impl PetitionPlan {
+    /// `None` unless there is a petition, and its days are within the calendar.
+    fn new(planner: &Planner<'_>, history: &History, next: Phase) -> Option<Self> {
+        let limit = history.petition_limit?;
+        let voting_day = planner.plan(history).ok()?.into_iter().find(|stage| stage.phase == Phase::Open)?.from;
+        let step_day = planner.find_petition_day(next, history).ok()??;
+        Some(Self { today: history.today, limit, voting_day, step_day })
+    }
+
+    /// `None` once the voting is announced, because its days are fixed then.
+    pub(super) fn of_poll(poll: &Poll, history: &History) -> Result<Option<Self>> {
+        let (next, period) = match poll.phase() {
+            Phase::Draft => (Phase::RollPublished, None),
+            Phase::RollPublished if history.elects => (Phase::Nominating, Some(LegalPeriod::Roll)),
+            Phase::RollPublished => (Phase::Announced, Some(LegalPeriod::Roll)),
+            Phase::Nominating => (Phase::CandidatesPublished, None),
+            Phase::CandidatesPublished => (Phase::Announced, Some(LegalPeriod::Candidates)),
+            _ => return Ok(None),
+        };
+        let Some(plan) = Self::new(&Planner::new(poll.rules.rules()), history, next) else { return Ok(None) };
+        // A step is not overdue on the first day on which it can be taken.
+        let first_day = period.and_then(|period| poll.period_end(period)).map(|end| polls::local_day(poll, end)).transpose()?;
+        Ok(Some(Self { step_day: first_day.map_or(plan.step_day, |day| day.max(plan.step_day)), ..plan }))
+    }
+
+    /// Names the limit in a task of the poll. The next step gets its day, and so does everything that a draft needs.
+    pub(super) fn adapt_task(&self, mut task: Task, phase: Phase) -> Task {
+        if task.stakes == Stakes::Nothing {
+            return task;
+        }
+        let leads_to_step = phase == Phase::Draft || matches!(task.step, Some(StepAction::OpenNomination | StepAction::Announce));
+        if leads_to_step && task.due.is_none_or(|due| self.step_day < due) {
+            (task.due, task.law) = (Some(self.step_day), None);
+        }
+        task.details.push(self.describe_limit(phase));
+        if task.stakes == Stakes::Usual { task.with_stakes(Stakes::High) } else { task }
+    }
+
+    fn describe_limit(&self, phase: Phase) -> Text<String> {
+        let [[limit_zh, limit_en], [voting_zh, voting_en]] =
+            [self.limit, self.voting_day].map(|day| days::name_day(day, self.today));
+        if self.voting_day <= self.limit {
+            return [
+                format!("按业主的联名，最晚{limit_zh}要开始投票；在那以前，公示和公告的天数都不能少。"),
+                format!(
+                    "For the owners' petition, voting has to begin by {limit_en}, after all notices have hung for their time."
+                ),
+            ];
+        }
+        // A draft's tasks count their delay from this day.
+        let missed = days::fill_day(["，那要在{}就公布名册", "; the roll had to be published on {}"], self.step_day, self.today);
+        let [missed_zh, missed_en] = if phase == Phase::Draft { missed } else { Text::default() };
+        [
+            format!(
+                "已经赶不上业主联名的期限（{limit_zh}开始投票）{missed_zh}。现在办，留出贴公告的时间、遇休息日顺延，预计{voting_zh}开始投票。"
+            ),
+            format!(
+                "Voting can no longer begin by {limit_en}, the petition's limit{missed_en}. With time for posting, and for rest days, it will begin on about {voting_en}."
+            ),
+        ]
+    }
+
+    /// What a poll that waits for the end of a period has to do next, while the limit can be kept.
+    pub(super) fn describe_next_day(&self) -> Option<Text<String>> {
+        let words = [
+            "；最晚{}要办下一步、贴好公告，才赶得上联名的期限",
+            "; for the petition, the next step and its notice are due by {}",
+        ];
+        (self.voting_day <= self.limit).then(|| days::fill_day(words, self.step_day, self.today))
+    }
+}
+
+/// The committee's first move on a petition that no poll answers yet. A supervisor has the duty itself, with the legal date.
+pub(super) fn describe_beginning(ctx: &mut Context<'_>, community: &Community, open_duty: &OpenDuty) -> Result<Task> {
+    let task = describe_duty(open_duty, None);
+    let (rules, history) = polls::read_prospect(ctx, community, false)?;
+    let history = History { petition_limit: Some(open_duty.due.value), ..history };
+    let Some(plan) = PetitionPlan::new(&Planner::new(rules.rules()), &history, Phase::RollPublished) else { return Ok(task) };
+    let hint = if plan.today <= plan.step_day {
+        let words = [
+            "最晚{}，要新建好表决，公布业主名册并贴出公示",
+            "By {} the vote has to be set up, and the roll published and posted",
+        ];
+        days::fill_day(words, plan.step_day, plan.today)
+    } else {
+        ["先新建表决，再公布名册", "First set up the vote, then publish the roll"].map(str::to_owned)
+    };
+    let task = Task {
+        kind: TaskKind::Errand(Errand::BeginForPetition),
+        title: ["按业主的联名发起表决", "Begin the vote that a petition asks for"].map(str::to_owned),
+        hint,
+        button: ["去发起", "Begin"],
+        roles: GROUP,
+        ..task
+    };
+    Ok(plan.adapt_task(task, Phase::Draft))
+}

@@ -1,0 +1,12 @@
+/** What a petition's page says about its limit. */
+import { expect, it } from 'vitest';
+import { describeLateness, type Petition } from '../src/base/petition.ts';
+
+const describe = (answer: Partial<Petition>) => describeLateness(answer as Petition)?.zh;
+
+it('lateness is told by the announced day, and until then by today', () => {
+  expect(describe({})).toBeUndefined();
+  expect(describe({ days_late: 2 })).toBe('这个日子已经过了 2 天。');
+  expect(describe({ voting_day: '2026-04-02' })).toBe('公告的开始日期是 2026年4月2日。');
+  expect(describe({ voting_day: '2026-04-25', days_late: 23 })).toBe('公告的开始日期是 2026年4月25日，晚了 23 天。');
+});
