@@ -285,11 +285,11 @@ impl Finding {
             Self::PetitionLimit { earliest, .. } => {
                 return Some([
                     format!(
-                        "公告的天数不能少。发布当天就能贴好公告的，“投票开始”最早可以定在{}。晚于期限的天数，业主和街道都看得到",
+                        "预填的日期多留了两天贴公告，遇节假日还要顺延。发布当天就贴好的，{}开始投票也够天数。晚了几天，业主和街道都看得到",
                         say_day(*earliest)
                     ),
                     format!(
-                        "The notice period is fixed. If the notice hangs on the day of the announcement, voting can begin on {earliest}. Owners and the subdistrict see how late it is"
+                        "The proposed day leaves two days for posting, and allows for holidays. If the notice hangs on the day of the announcement, its period is over by {earliest}. Owners and the subdistrict see how late it is"
                     ),
                 ]);
             }

@@ -69,21 +69,21 @@ impl PetitionPlan {
             [self.limit, self.voting_day].map(|day| days::name_day(day, self.today));
         if self.voting_day <= self.limit {
             return [
-                format!("按业主的联名，最晚{limit_zh}要开始投票；在那以前，公示和公告的天数都不能少。"),
+                format!("要按期办理联名，最晚{limit_zh}要开始投票；在那以前，还要留足公示和公告的天数。"),
                 format!(
                     "For the owners' petition, voting has to begin by {limit_en}, after all notices have hung for their time."
                 ),
             ];
         }
         // A draft's tasks count their delay from this day.
-        let missed = days::fill_day(["，那要在{}就公布名册", "; the roll had to be published on {}"], self.step_day, self.today);
+        let missed = days::fill_day(["，本该在{}公布名册", "; the roll had to be published on {}"], self.step_day, self.today);
         let [missed_zh, missed_en] = if phase == Phase::Draft { missed } else { Text::default() };
         [
             format!(
-                "已经赶不上业主联名的期限（{limit_zh}开始投票）{missed_zh}。现在办，留出贴公告的时间、遇休息日顺延，预计{voting_zh}开始投票。"
+                "已经赶不上业主联名的期限（{limit_zh}开始投票）{missed_zh}。现在办，留出贴公告的时间、遇周末和节假日顺延，预计{voting_zh}开始投票。"
             ),
             format!(
-                "Voting can no longer begin by {limit_en}, the petition's limit{missed_en}. With time for posting, and for rest days, it will begin on about {voting_en}."
+                "Voting can no longer begin by {limit_en}, the petition's limit{missed_en}. With time for posting, weekends and holidays, it will begin on about {voting_en}."
             ),
         ]
     }

@@ -76,13 +76,15 @@ export function describeDue({ kind, answering_poll: poll }: Petition, day: strin
 }
 
 /** Says how the answer stands to the petition's day, if there is anything to say. */
-export function describeLateness({ voting_day: votingDay, days_late: days }: Petition): Said | undefined {
+export function describeLateness({ voting_day: votingDay, days_late: days, answering_poll: poll }: Petition): Said | undefined {
   const late = days === 1 ? said('1 天', '1 day') : days && said(`${days} 天`, `${days} days`);
-  if (!votingDay) return late ? said(`这个日子已经过了 ${late.zh}。`, `That day passed ${late.en} ago.`) : undefined;
+  // Without a poll, `describeDue` has said whom owners can turn to.
+  const remedy = poll ? said('业主可以找街道。', ' Owners can turn to the subdistrict office.') : said('', '');
+  if (!votingDay) return late ? said(`这个日子已经过了 ${late.zh}。${remedy.zh}`, `That day passed ${late.en} ago.${remedy.en}`) : undefined;
   const { zh, en } = dayNamed(votingDay);
   return late
-    ? said(`公告的开始日期是 ${zh}，晚了 ${late.zh}。`, `It was announced for ${en}, ${late.en} late.`)
-    : said(`公告的开始日期是 ${zh}。`, `It was announced for ${en}.`);
+    ? said(`投票定在 ${zh}开始，晚了 ${late.zh}。`, `It was announced for ${en}, ${late.en} late.`)
+    : said(`投票定在 ${zh}开始。`, `It was announced for ${en}.`);
 }
 
 /** Shown instead of the legal source when no local law sets the deadline. Saying only "a default" would suggest that the duty itself is optional. */

@@ -103,7 +103,7 @@ it('今天 lists the tasks of every draft, and offers nothing that cannot be use
   await close();
 });
 
-it('a first day of voting that is too early is explained in the place of the notice', async () => {
+it('a first day of voting that is too early is explained before the step is taken', async () => {
   const own = await Stage.new(program, [], [{ type: 'matter', subject: 'other_major', title: '是否更换门禁', text: '费用从公共收益支出。' }]);
   await own.publishRoll();
   const { page, close } = await sitDown(browser, program, own.chair, `/c/${own.community}/p/${own.poll}`);
@@ -111,8 +111,18 @@ it('a first day of voting that is too early is explained in the place of the not
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox', { name: /名册/ }).fill('街道同意');
   await dialog.locator('.paper').waitFor();
-  await dialog.getByLabel('投票开始', { exact: true }).last().fill('2026-01-05');
-  await expect.poll(() => dialog.locator('.step-preview .empty').allInnerTexts()).toEqual([expect.stringMatching(/公告.*才满|时间已经过了/)]);
+  const [firstDay, reason] = [dialog.getByLabel('投票开始', { exact: true }).last(), dialog.getByRole('textbox', { name: /^会议公告期/ })];
+  const proposed = await firstDay.inputValue();
+  await firstDay.fill('2026-01-05');
+  await dialog.locator('.checks').getByText('时间已经过了').waitFor();
+
+  // A day within the notice's period asks for its reason at once, and only as long as it is chosen.
+  await firstDay.fill(new Date(Date.parse(proposed) - 10 * 86_400_000).toISOString().slice(0, 10));
+  await reason.fill('屋顶漏雨');
+  await dialog.locator('.paper').waitFor();
+  expect(await dialog.locator('.checks').innerText()).toMatch(/与投票时间重叠[^]*请求法院撤销/);
+  await firstDay.fill(proposed);
+  await reason.waitFor({ state: 'detached' });
   await close();
 });
 

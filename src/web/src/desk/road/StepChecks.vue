@@ -2,7 +2,7 @@
 /** In a step's dialog: what the check before it found. */
 import { CircleCheck, Info, TriangleAlert } from 'lucide';
 import { computed } from 'vue';
-import type { Said } from '../../audit/said.ts';
+import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { withShortDays } from './dates.ts';
@@ -16,6 +16,11 @@ const { warnings, against } = defineProps<{
   against: readonly Warning[];
   /** Worth knowing before this step, but nothing to confirm. */
   reminder?: Said | undefined;
+  /** Why the step would be refused. */
+  refusal?: string | undefined;
+  /** Whether it was refused, which the form says itself. */
+  isRefused?: boolean;
+  shortensPeriod?: boolean;
 }>();
 const others = computed(() => warnings.filter((one) => !against.includes(one)));
 </script>
@@ -28,8 +33,12 @@ const others = computed(() => warnings.filter((one) => !against.includes(one)));
         <AppIcon :icon="TriangleAlert" />
         <div><b>{{ say(withShortDays(words)) }}</b><p v-if="advice">{{ say(advice) }}</p></div>
       </li>
+      <li v-if="refusal" class="found"><AppIcon :icon="TriangleAlert" /><b>{{ say(withShortDays(said(refusal, refusal))) }}</b></li>
+      <li v-if="shortensPeriod" class="is-warn"><AppIcon :icon="TriangleAlert" />{{ say(T.shortensPeriod) }}</li>
       <li v-if="reminder" class="is-warn"><AppIcon :icon="Info" />{{ say(reminder) }}</li>
-      <li v-else-if="against.length === 0" class="passed"><AppIcon :icon="CircleCheck" />{{ say(T.nothingFound) }}</li>
+      <li v-else-if="against.length === 0 && !refusal && !isRefused && !shortensPeriod" class="passed"
+        ><AppIcon :icon="CircleCheck" />{{ say(T.nothingFound) }}</li
+      >
       <li v-for="{ words } in others" :key="words.en" class="soft"><AppIcon :icon="Info" />{{ say(withShortDays(words)) }}{{ say(T.notNow) }}</li>
     </ul>
   </section>

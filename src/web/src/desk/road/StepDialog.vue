@@ -3,6 +3,7 @@
 import { TriangleAlert } from 'lucide';
 import { computed, onBeforeUnmount, reactive, ref, watch } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
+import type { Refused } from '../../base/api.ts';
 import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -36,23 +37,19 @@ const { community, poll, version, next, road } = defineProps<{
 const emit = defineEmits<{ close: []; done: [] }>();
 
 const words = computed(() => STEP_WORDS[next.action]);
-const PREFIX = 'override_reasons/';
-/** The periods that are cut short: those of before, and what the service names when the step is tried. */
-const named = ref<string[]>(next.blockers.flatMap(({ can_be_set_aside: possible, period }) => (possible && period ? [period] : [])));
+const PREFIX = '/override_reasons/';
+const runningPeriods = next.blockers.flatMap(({ can_be_set_aside: possible, period }) => (possible && period ? [period] : []));
+/** The periods that the service names when the step is tried with the chosen days. */
+const foundPeriods = ref<string[]>([]);
+/** All periods that are cut short. */
+const named = computed(() => [...new Set([...runningPeriods, ...foundPeriods.value])]);
 const reasons = reactive<Record<string, string>>({});
 /** A result can be published before all objections are answered. */
 const unanswered = computed(() => next.action === 'publish_result' && next.blockers.some((own) => own.can_be_set_aside));
 const reason = ref('');
 const opens = ref(road.proposed_voting?.opens ?? next.opens ?? '');
 const closes = ref(road.proposed_voting?.closes ?? next.closes ?? '');
-const { sending, problem, wrong, send } = useForm();
-
-watch(wrong, () => {
-  const more = Object.keys(wrong)
-    .filter((name) => name.startsWith(PREFIX))
-    .map((name) => name.slice(PREFIX.length));
-  named.value = [...new Set([...named.value, ...more])];
-});
+const { sending, problem, wrong, clear, send } = useForm();
 
 const given = computed(() => Object.fromEntries(named.value.flatMap((name) => (reasons[name]?.trim() ? [[name, reasons[name].trim()]] : []))));
 const input = computed(() => ({ community, poll, version, next, reasons: given.value, reason: reason.value.trim(), opens: opens.value, closes: closes.value }));
@@ -62,8 +59,17 @@ const complete = computed(() => explained.value && (next.action !== 'announce' |
 const preview = ask(async () => (complete.value ? previewStep(input.value) : undefined));
 /** Not that of earlier input, if the newest attempt has failed. */
 const tried = computed(() => (preview.problem ? undefined : preview.value));
-/** Stands in the notice's place, until the step itself is refused and says it at its field. */
+/** Stands among the checks, until the step itself is refused and says it at its field. */
 const refusal = computed(() => (problem.value ? undefined : (preview.problem?.fields[0]?.detail ?? preview.problem?.message)));
+
+function notePeriods(refused: Refused | undefined): void {
+  const pointers = refused?.fields.map(({ pointer }) => pointer).filter((pointer) => pointer.startsWith(PREFIX)) ?? [];
+  foundPeriods.value = [...foundPeriods.value, ...pointers.map((pointer) => pointer.slice(PREFIX.length))];
+}
+watch(problem, notePeriods);
+watch(() => preview.problem, notePeriods);
+// Other days may cut nothing short, and then no reason is to be published.
+watch([opens, closes], () => (foundPeriods.value = []), { flush: 'sync' });
 
 // The preview follows the typing. If it waited until the field is left, a press on the button would only fetch it.
 const TYPING_PAUSE_MS = 500;
@@ -75,6 +81,7 @@ function refresh(): void {
   isStale.value = false;
 }
 function refreshSoon(): void {
+  clear();
   clearTimeout(timer);
   isStale.value = hasNotice(next.action);
   timer = setTimeout(refresh, TYPING_PAUSE_MS);
@@ -112,7 +119,14 @@ const take = (): Promise<void> =>
       <div :class="{ 'step-columns': hasNotice(next.action) }">
         <div>
           <FormProblem :problem="problem" />
-          <StepChecks :warnings="warnings" :against="against" :reminder="reminder" />
+          <StepChecks
+            :warnings="warnings"
+            :against="against"
+            :reminder="reminder"
+            :refusal="refusal"
+            :shortens-period="named.length > 0"
+            :is-refused="problem !== undefined"
+          />
           <SecrecyNote v-if="next.action === 'publish_result'" :community="community" :poll="poll" stage="counted" @ready="isNoteShown = true" />
           <template v-if="next.action === 'announce'">
             <div class="voting-times">
@@ -128,7 +142,7 @@ const take = (): Promise<void> =>
             :label="say(labelled(PERIODS[name] ?? said(name, name), T.why))"
             :lines="3"
             :most="1000"
-            :wrong="wrong[PREFIX + name] ?? ''"
+            :wrong="wrong[PREFIX.slice(1) + name] ?? ''"
             @update:model-value="reasons[name] = $event"
           />
           <TextField v-if="unanswered" v-model="reason" :label="say(T.whyUnanswered)" :lines="3" :most="1000" :wrong="wrong['reason'] ?? ''" />
@@ -149,7 +163,7 @@ const take = (): Promise<void> =>
           <h3>{{ say(W.noticePreview) }}</h3>
           <p v-if="hasOffers && next.action === 'announce'" class="panel warn">{{ say(T.offersDrawn) }}</p>
           <NoticeText v-if="notice" :kind="tried?.kind ?? ''" :parts="notice" :relayed-by="tried?.relayed_by" />
-          <p v-else-if="!preview.waiting" class="empty">{{ refusal ?? say(T.noticeWhen) }}</p>
+          <p v-else-if="!preview.waiting" class="empty">{{ say(refusal ? T.noticeRefused : T.noticeWhen) }}</p>
         </section>
       </div>
       <div class="actions">

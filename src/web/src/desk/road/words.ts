@@ -90,6 +90,12 @@ export const T = {
   chairOnly: said('这一步由负责人来做。', 'The chair takes this step.'),
   fixes: said('请注意', 'Please note'),
   why: said('为什么不等满？原因会公开。', 'why not wait until it ends? The reason is published.'),
+  // 最高人民法院关于审理建筑物区分所有权纠纷案件适用法律若干问题的解释, article 12.
+  shortensPeriod: said(
+    '这样期限就不够天数。写明原因可以继续，但业主可以因为程序不对，请求法院撤销决定。',
+    'This cuts a period short. With a reason you can go on, but owners can ask a court to set the decision aside for it.',
+  ),
+  noticeRefused: said('请先改好检查里指出的问题，这里才会显示公告。', 'The notice is shown once you have corrected what the check found.'),
   whyUnanswered: said(
     '还有异议没有答复，为什么现在公布？原因会公开。',
     'Objections are not answered yet. Why publish the result now? The reason is published.',
@@ -100,7 +106,7 @@ export const T = {
     '填好的内容会抄到新的表决里；公示过的，要重新公示满天数。',
     'All that was entered is taken along; what was published is published for its whole period again.',
   ),
-  begunAgain: said('新的表决已经建好，请检查。', 'The new vote is there; please check it.'),
+  begunAgain: said('新的表决已经建好，内容和上次一样；上次有错的，请先改过来。', 'The new vote has the earlier texts; first correct what was wrong in them.'),
   opens: said('投票开始', 'The voting begins'),
   closes: said('投票截止', 'The voting ends'),
   asideFirst: said('负责人可以不等，但要写明原因，原因会公开', 'The chair can go on with a public reason'),

@@ -41,7 +41,7 @@ const W = {
   missed: said('逾期完成', 'done late'),
   notHung: said('公告还没有贴齐，从最后一处贴出那天起算。', 'Its notice does not hang at all places yet; the period begins when it hangs at the last one.'),
   runs: said('未满', 'still running'),
-  first: said('开始的当天不算，从第二天起算；最后一天是节假日的，顺延到下一个工作日。《民法典》第二百零一条、二百零三条', 'The first day is not counted; a period that would end on a rest day ends on the next working day. Civil Code, articles 201 and 203'),
+  first: said('除了投票期，开始的当天不算，从第二天起算；最后一天是节假日的，顺延到下一个工作日。《民法典》第二百零一条、二百零三条', 'Except for the voting, the first day is not counted; a period that would end on a rest day ends on the next working day. Civil Code, articles 201 and 203'),
   overrides: said('未满期限就进行的', 'Periods that were not waited for'),
   overridden: said('期限本应到', 'should have lasted to'),
   why: said('理由：', 'Reason given: '),
