@@ -91,8 +91,8 @@ onBeforeUnmount(() => clearTimeout(timer));
 
 const notice = computed(() => tried.value?.notice);
 
-// The road's warning about a petition is about the proposed days, not about those that were typed.
-const warnings = computed(() => tried.value?.warnings ?? road.warnings.filter(({ code }) => code !== 'petition_limit' || !preview.problem));
+// The road's warning about a petition is about the planned days, not about those in the announcement's fields.
+const warnings = computed(() => tried.value?.warnings ?? road.warnings.filter(({ code }) => code !== 'petition_limit' || next.action !== 'announce'));
 const against = computed(() => warnings.value.filter((one) => speaksAgainst(one, next.action)));
 const isSettled = ref(false);
 const isNoteShown = ref(false);

@@ -92,7 +92,7 @@ export const T = {
   why: said('为什么不等满？原因会公开。', 'why not wait until it ends? The reason is published.'),
   // 最高人民法院关于审理建筑物区分所有权纠纷案件适用法律若干问题的解释, article 12.
   shortensPeriod: said(
-    '这样期限就不够天数。写明原因可以继续，但业主可以因为程序不对，请求法院撤销决定。',
+    '这样，公示、公告或投票的天数就不够了。写明原因可以继续，但业主可以因为程序不对，请求法院撤销决定。',
     'This cuts a period short. With a reason you can go on, but owners can ask a court to set the decision aside for it.',
   ),
   noticeRefused: said('请先改好检查里指出的问题，这里才会显示公告。', 'The notice is shown once you have corrected what the check found.'),
