@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { emptyPoll, newQuestion } from '../src/desk/items/questions.ts';
 import { toRequestBody, emptyList, fromPoll, TEMPLATES } from '../src/desk/lists/form.ts';
 import { findSigningDays, findSigningTime } from '../src/desk/lists/signed-at.ts';
+import { describeSigning } from '../src/desk/lists/words.ts';
 
 it('dates a paper at the end of its day, but never after the list’s end', () => {
   const period = { opens_at: '2026-03-02T01:00:00Z', closes_at: '2026-03-09T16:00:00Z' };
@@ -12,6 +13,13 @@ it('dates a paper at the end of its day, but never after the list’s end', () =
   expect(findSigningTime('2026-03-05', period, during)).toBeUndefined();
   expect(findSigningTime('2026-03-04', period, during)).toBe('2026-03-04T15:59:59.000Z');
   expect(findSigningTime('2026-03-09', period, after)).toBe('2026-03-09T15:59:59.000Z');
+});
+
+it('shows no time of day for a paper, since only its day is known', () => {
+  const at = '2026-03-04T15:59:59Z';
+  expect(describeSigning('paper', at).zh).toMatch(/^纸质 · .*3月4日$/);
+  expect(describeSigning('paper', at).en).not.toMatch(/\d:\d/);
+  expect(describeSigning('phone', at).zh).toMatch(/3月4日.*23:59$/);
 });
 
 it('fills the gaps of a template with what was typed, as it was typed', () => {

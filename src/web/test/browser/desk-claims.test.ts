@@ -62,8 +62,13 @@ it('decides five claims with keys, and loses nothing when a colleague is faster'
   await page.getByText('和名册上同名').waitFor();
   await expect.poll(() => page.locator('.photo img').evaluate((own: HTMLImageElement) => own.naturalWidth)).toBe(1);
   expect(decodeURIComponent((await page.getByRole('link', { name: /^面积写错了/ }).getAttribute('href')) ?? '')).toMatch(/\/roll\/3栋?-2-101$/);
+  // Keys are hinted at only once one has been used.
+  const nextClaim = page.getByRole('button', { name: /^下一份/ });
+  await nextClaim.waitFor();
+  expect(await page.locator('kbd').count()).toBe(0);
   await page.keyboard.press('1');
   await page.getByText('请先确认是本人').waitFor();
+  expect(await nextClaim.locator('kbd').innerText()).toBe('或按 J');
   await shoot(page, 'desk-claim');
   expect(await axeViolations(page)).toEqual([]);
   await page.keyboard.press('Enter');

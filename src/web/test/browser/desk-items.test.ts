@@ -131,6 +131,17 @@ it('questions are added, moved and removed, and no colleague is overwritten unse
   expect(now.items[0]).toMatchObject({ seats: 7 });
   expect(now.items[1]?.text).toMatch(/^管理规约（草案）\n\n第一章[^【]*第十七条/);
 
+  // The added question has no text yet, and the way on opens only with one.
+  const next = page.getByRole('link', { name: '没有问题，去看下一步' });
+  await page.getByText('还没有附上全文').waitFor();
+  const finish = page.getByRole('link', { name: '去把事项填完整' });
+  await finish.waitFor();
+  expect(await next.count()).toBe(0);
+  await finish.click();
+  await added.locator('textarea').fill('合同草案见公告栏。');
+  await page.getByRole('button', { name: '保存' }).click();
+  await next.waitFor();
+
   await page.getByRole('link', { name: '看业主看到的选票' }).click();
   await page.getByRole('heading', { name: '选举业主委员会委员（最多选 7 人）' }).waitFor();
   expect(await page.getByText('一个也不选（空白票）').count()).toBe(1);

@@ -559,6 +559,9 @@ it('the chair publishes the result, hands the bundle in, completes it for the of
   const page = await goesTo(stage.chair, '通知单送达');
   await page.getByText('送达不能再补登').waitFor();
   expect(await page.getByRole('button', { name: '记下已送达' }).count()).toBe(0);
+  // A final vote is listed before it is filed.
+  await openTab(page, '以往的表决');
+  await page.locator('.card').getByRole('listitem').filter({ hasText: '首次业主大会会议' }).getByText('已生效', { exact: true }).waitFor();
   await openTab(page, '备案');
   await page.getByRole('heading', { name: /^还差 8 份，最晚 .+交到街道$/ }).waitFor();
   await inspect(page, 'filing-begun');
