@@ -5,6 +5,17 @@ use crate::store::base::prelude::*;
 use crate::store::base::schema::{papers, slip_deliveries, slip_deliveries_taken_back, slips};
 use crate::store::{BATCH_SIZE, Connection, Millis, Result, text_enum};
 
+/// SQL: whether the slip with the alias `slip` has a delivery that was not taken back. A macro, so that `concat!` takes it.
+macro_rules! is_delivered_sql {
+    () => {
+        "EXISTS (
+            SELECT 1 FROM slip_deliveries delivery WHERE delivery.slip_id = slip.id
+            AND NOT EXISTS (SELECT 1 FROM slip_deliveries_taken_back wrong WHERE wrong.delivery_id = delivery.id)
+        )"
+    };
+}
+pub(super) use is_delivered_sql;
+
 text_enum! {
     /// The way in which a slip was delivered.
     pub(crate) enum DeliveryMethod {

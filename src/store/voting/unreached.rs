@@ -12,19 +12,19 @@ use crate::store::voting::voter::VoterSummary;
 use crate::store::{BATCH_SIZE, Connection, Result};
 
 /// `|| ''` keeps SQLite from going through all failed messages for each voter.
-const IS_UNREACHED_SQL: &str = "(NOT EXISTS (
+const IS_UNREACHED_SQL: &str = concat!(
+    "(NOT EXISTS (
     SELECT 1 FROM slips slip
     WHERE slip.poll_id = poll_voters.poll_id AND slip.number = poll_voters.number AND slip.void_at IS NULL AND (
         slip.sent IS NOT NULL AND NOT EXISTS (SELECT 1 FROM messages sms WHERE sms.id = slip.message AND sms.state || '' = 'failed')
-        OR EXISTS (
-            SELECT 1 FROM slip_deliveries delivery WHERE delivery.slip_id = slip.id
-            AND NOT EXISTS (SELECT 1 FROM slip_deliveries_taken_back wrong WHERE wrong.delivery_id = delivery.id)
-        )
-    )
+        OR ",
+    slip_delivery::is_delivered_sql!(),
+    ")
 ) AND NOT EXISTS (
     SELECT 1 FROM papers paper
     WHERE paper.poll_id = poll_voters.poll_id AND paper.number = poll_voters.number AND paper.handed_at IS NOT NULL
-))";
+))"
+);
 const HAS_RECORD_SQL: &str = "EXISTS (
     SELECT 1 FROM slip_deliveries delivery WHERE delivery.poll_id = poll_voters.poll_id AND delivery.number = poll_voters.number
 )";

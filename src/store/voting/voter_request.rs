@@ -6,6 +6,7 @@ use diesel::sql_types::Bool;
 use crate::assembly::course::Phase;
 use crate::store::base::prelude::*;
 use crate::store::base::schema::{poll_voters, polls, voter_requests};
+use crate::store::voting::slip_delivery::is_delivered_sql;
 use crate::store::voting::voter::VoterSummary;
 use crate::store::{Connection, Millis, Result, text_enum};
 
@@ -117,18 +118,18 @@ pub(crate) fn list_open_requests(conn: &mut Connection, poll: &str) -> Result<Ve
 }
 
 /// The request is its voter's newest for a slip, and a printed slip was made for it that no delivery has brought yet.
-const AWAITS_DELIVERY_SQL: &str = "(EXISTS (
+const AWAITS_DELIVERY_SQL: &str = concat!(
+    "(EXISTS (
     SELECT 1 FROM slips slip
     WHERE slip.poll_id = voter_requests.poll_id AND slip.number = voter_requests.number AND slip.void_at IS NULL
-    AND slip.sent IS NULL AND slip.issued_at >= voter_requests.ended_at AND NOT EXISTS (
-        SELECT 1 FROM slip_deliveries delivery WHERE delivery.slip_id = slip.id
-        AND NOT EXISTS (SELECT 1 FROM slip_deliveries_taken_back wrong WHERE wrong.delivery_id = delivery.id)
-    )
-) AND NOT EXISTS (
+    AND slip.sent IS NULL AND slip.issued_at >= voter_requests.ended_at AND NOT ",
+    is_delivered_sql!(),
+    ") AND NOT EXISTS (
     SELECT 1 FROM voter_requests later
     WHERE later.poll_id = voter_requests.poll_id AND later.number = voter_requests.number
     AND later.wants = voter_requests.wants AND later.asked_at > voter_requests.asked_at
-))";
+))"
+);
 
 /// The ended requests of a poll whose new slip may still have to be brought, with their voters' buildings, oldest first.
 pub(crate) fn list_awaiting_delivery(conn: &mut Connection, poll: &str) -> Result<Vec<(VoterRequest, String)>> {
