@@ -75,6 +75,22 @@ it('an invitation leads to the first screen, and its secret leaves the address',
   await again.close();
 });
 
+it('a newcomer joins in a browser in which a colleague is signed in', async () => {
+  const { page, close } = await sitDown(browser, program, await operator.brings(community, 'chair'), '/');
+  await page.goto(program.url + (await invite('member')));
+  await page.getByRole('button', { name: '我还没有账号，新建一个' }).click();
+  await page.getByLabel('姓名').fill('孙立新');
+  await page.getByLabel('登录名').fill('sun');
+  await page.getByLabel('密码', { exact: true }).fill(PASSWORD);
+  await page.getByRole('button', { name: '加入' }).click();
+  await page
+    .getByRole('heading', { name: /^今天|链接不能用了/ })
+    .first()
+    .waitFor();
+  expect(await page.locator('body').innerText()).toMatch(/孙立新/);
+  await close();
+});
+
 it('a session that ends in the middle of the work goes on after the password', async () => {
   const chair = await operator.brings(community, 'chair');
   const { page, close } = await sitDown(browser, program, chair, '/account');

@@ -15,7 +15,7 @@ import { api, read } from '../client.ts';
 import { findMissingProof, learnWhoIAm, session, signIn, type MissingProof } from '../session.ts';
 import { ROLES } from '../words.ts';
 import type { Role } from '../screen.ts';
-import { isInvitedToCommittee } from './invitation.ts';
+import { forgetUsedInvitation, isInvitedToCommittee } from './invitation.ts';
 import PasswordField from './PasswordField.vue';
 import SignInForm from './SignInForm.vue';
 import { refuseWeak } from './weak-password.ts';
@@ -74,6 +74,7 @@ const accept = (): Promise<void> =>
       if (asRefused(reason).code === 'invitation_worthless') await look();
       throw reason;
     }
+    forgetUsedInvitation();
     try {
       await signIn(own, password.value);
     } catch (reason) {

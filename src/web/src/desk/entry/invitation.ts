@@ -13,4 +13,8 @@ export const invitation = ref(isInvitation ? location.hash.slice(1) : (remembere
 export const isInvitedToCommittee = ref(false);
 
 watch(invitation, (secret) => (secret ? remember(KEY, secret) : forget(KEY)), { immediate: true, flush: 'sync' });
+
+/** Once a link is used, a reload must not open it again. The page reloads itself when somebody else signs in. */
+export const forgetUsedInvitation = (): void => forget(KEY);
+
 if (isInvitation) history.replaceState(null, '', '/desk');
