@@ -36935,6 +36935,13 @@ components:
         counting:
           $ref: '#/components/schemas/CountingNow'
           description: The progress of the count. Present only after the voting.
+        extension_ends:
+          type: array
+          items:
+            type: string
+          description: |-
+            What the opening can name as `extend_until`: the end after one more day, after two, and so on. Present only while the poll is
+            announced, and if its rules allow an extension.
         next:
           $ref: '#/components/schemas/NextStep'
           description: The next step. Missing if no further step needs a decision by the preparatory group.

@@ -5,6 +5,7 @@ use crate::assembly::course::{Act, Action, Actor, CourseRefusal, Objections, Obs
 use crate::assembly::role::Role;
 use crate::election::outcome::least_participation;
 use crate::election::package::candidates_digest;
+use crate::election::time::DAY_MS;
 use crate::election::weight::Weight;
 use crate::flows::accounts::rehearsal;
 use crate::flows::owners::rolls;
@@ -107,6 +108,14 @@ pub(crate) fn load_timeline(ctx: &mut Context<'_>, access: &CommunityAccess, pol
     let next = next.map(|next| if is_rehearsal { adjust_for_rehearsal(next, ctx.now) } else { next });
     let progress = if access.has_right(Right::SeeTurnout) { load_phase_progress(ctx, poll)? } else { None };
     Ok(Timeline { milestones: list_milestones(ctx, poll)?, next, progress })
+}
+
+/// The ends that the opening of an announced poll can allow for an extension: by one day, by two, and so on.
+pub(crate) fn list_extension_ends(poll: &Poll) -> Vec<Millis> {
+    let ends = poll.course.ends().filter(|_| poll.phase() == Phase::Announced);
+    let max_days = poll.rules.rules().extension.value.days(poll.election().is_some());
+    let Some((ends, max_days)) = ends.zip(max_days) else { return Vec::new() };
+    (1..=i64::from(max_days)).map(|days| ends.saturating_add(days.saturating_mul(DAY_MS))).collect()
 }
 
 /// What a poll that is open or closed still needs.

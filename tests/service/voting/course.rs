@@ -144,6 +144,8 @@ fn the_latest_extension_is_named_when_the_opening_is_prepared(server: &Server) {
         poll.chair.post(&opening, &json!({ "extend_until": later(poll.waited, 400) })).problem(422, "extension_not_allowed");
     let closes = poll.chair.get(&poll.path).ok(200)["meeting"]["closes"].clone();
     assert_eq!(time(refused["latest"].as_str().unwrap()), time(closes.as_str().unwrap()) + 15 * MILLIS, "{refused}");
+    let offered = poll.chair.get(&format!("{}/road", poll.path)).ok(200)["extension_ends"].take();
+    assert_eq!((offered.as_array().unwrap().len(), &offered[14]), (15, &refused["latest"]), "{offered}");
     poll.chair.post(&opening, &json!({ "extend_until": refused["latest"] })).ok(201);
 }
 

@@ -14218,6 +14218,11 @@ export interface components {
         PollRoad: {
             /** @description The progress of the count. Present only after the voting. */
             counting?: components["schemas"]["CountingNow"];
+            /**
+             * @description What the opening can name as `extend_until`: the end after one more day, after two, and so on. Present only while the poll is
+             *     announced, and if its rules allow an extension.
+             */
+            extension_ends?: string[];
             /** @description The next step. Missing if no further step needs a decision by the preparatory group. */
             next?: components["schemas"]["NextStep"];
             /** @description The schedule: actual dates for past states, proposed dates for future ones. Empty for rehearsals and cancelled polls. */

@@ -40,6 +40,10 @@ struct PollTimeline {
     /// The voting dates that would be suggested if the meeting were announced today. Missing after the announcement.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     proposed_voting: Option<ProposedVoting>,
+    /// What the opening can name as `extend_until`: the end after one more day, after two, and so on. Present only while the poll is
+    /// announced, and if its rules allow an extension.
+    #[cfg_attr(true, serde(skip_serializing_if = "Vec::is_empty"), schema(required = false))]
+    extension_ends: Vec<String>,
     /// Warnings that block no step, including warnings about overdue duties. Only the chair, members and supervisors get them.
     warnings: Vec<StepWarning>,
 }
@@ -216,9 +220,8 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let options = ReviewOptions { meeting: None, origin: Some(service.web_origin()) };
         let findings = if access.has_right(Right::SeeFiling) { review::review(ctx, &poll, options)? } else { Vec::new() };
         let warnings = findings.into_iter().map(StepWarning::from).collect();
-        reply::json(
-            200,
-            &PollTimeline { state: poll.phase(), stops: milestones, next, voting, counting, plan, proposed_voting, warnings },
-        )
+        let (state, stops) = (poll.phase(), milestones);
+        let extension_ends = timeline::list_extension_ends(&poll).into_iter().map(to_rfc3339).collect();
+        reply::json(200, &PollTimeline { state, stops, next, voting, counting, plan, proposed_voting, extension_ends, warnings })
     })
 }
