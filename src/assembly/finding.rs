@@ -285,11 +285,11 @@ impl Finding {
             Self::PetitionLimit { earliest, .. } => {
                 return Some([
                     format!(
-                        "预填的日期多留了两天贴公告，遇节假日还要顺延。发布当天就贴好的，{}开始投票也够天数。晚了几天，业主和街道都看得到",
+                        "想少晚几天：发布当天就把公告贴好，开始日期最早可以填{}。业主和街道都能看到比期限晚了多少天",
                         say_day(*earliest)
                     ),
                     format!(
-                        "The proposed day leaves two days for posting, and allows for holidays. If the notice hangs on the day of the announcement, its period is over by {earliest}. Owners and the subdistrict see how late it is"
+                        "To be less late, hang the notice on the day of the announcement: voting can then begin on {earliest}. Owners and the subdistrict see how late it is"
                     ),
                 ]);
             }

@@ -1,10 +1,13 @@
 /** Where somebody who had never seen the desk got stuck on the way to an announced vote. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { DAY } from '../../src/desk/local-time.ts';
 import { confirmWarnings, goTo, inspect, open, openTab, sitDown } from './desk.ts';
 import { PASSWORD, Program } from './program.ts';
 import { launch } from './site.ts';
 import { FORM, HELPER, idNumber, Stage } from './stage.ts';
+
+const addDays = (day: string, days: number) => new Date(Date.parse(day) + days * DAY).toISOString().slice(0, 10);
 
 let browser: Browser;
 let program: Program;
@@ -112,17 +115,24 @@ it('a first day of voting that is too early is explained before the step is take
   await dialog.getByRole('textbox', { name: /名册/ }).fill('街道同意');
   await dialog.locator('.paper').waitFor();
   const [firstDay, reason] = [dialog.getByLabel('投票开始', { exact: true }).last(), dialog.getByRole('textbox', { name: /^会议公告期/ })];
-  const proposed = await firstDay.inputValue();
+  const lastDay = dialog.getByLabel('投票截止', { exact: true }).last();
+  const [proposed, proposedEnd] = [await firstDay.inputValue(), await lastDay.inputValue()];
   await firstDay.fill('2026-01-05');
   await dialog.locator('.checks').getByText('时间已经过了').waitFor();
 
   // A day within the notice's period asks for its reason at once, and only as long as it is chosen.
-  await firstDay.fill(new Date(Date.parse(proposed) - 10 * 86_400_000).toISOString().slice(0, 10));
+  await firstDay.fill(addDays(proposed, -10));
   await reason.fill('屋顶漏雨');
   await dialog.locator('.paper').waitFor();
-  expect(await dialog.locator('.checks').innerText()).toMatch(/与投票时间重叠[^]*请求法院撤销/);
+  expect(await dialog.locator('.checks').innerText()).toMatch(/与投票时间重叠[^]*名册公示期、会议公告期。.*请求法院撤销/);
+  expect(await lastDay.inputValue()).toBe(addDays(proposedEnd, -10));
   await firstDay.fill(proposed);
   await reason.waitFor({ state: 'detached' });
+
+  // An end that was chosen stays.
+  await lastDay.fill(addDays(proposedEnd, 3));
+  await firstDay.fill(addDays(proposed, 1));
+  expect(await lastDay.inputValue()).toBe(addDays(proposedEnd, 3));
   await close();
 });
 

@@ -5,12 +5,17 @@ import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { listed } from '../words.ts';
 import { withShortDays } from './dates.ts';
 import './road.css';
 import type { Warning } from './warnings.ts';
 import { T } from './words.ts';
 
-const { warnings, against } = defineProps<{
+const {
+  warnings,
+  against,
+  shortened = [],
+} = defineProps<{
   warnings: readonly Warning[];
   /** Those that speak against this step. */
   against: readonly Warning[];
@@ -20,7 +25,8 @@ const { warnings, against } = defineProps<{
   refusal?: string | undefined;
   /** Whether it was refused, which the form says itself. */
   isRefused?: boolean;
-  shortensPeriod?: boolean;
+  /** The periods that the step would not keep. */
+  shortened?: readonly Said[];
 }>();
 const others = computed(() => warnings.filter((one) => !against.includes(one)));
 </script>
@@ -34,9 +40,9 @@ const others = computed(() => warnings.filter((one) => !against.includes(one)));
         <div><b>{{ say(withShortDays(words)) }}</b><p v-if="advice">{{ say(advice) }}</p></div>
       </li>
       <li v-if="refusal" class="found"><AppIcon :icon="TriangleAlert" /><b>{{ say(withShortDays(said(refusal, refusal))) }}</b></li>
-      <li v-if="shortensPeriod" class="is-warn"><AppIcon :icon="TriangleAlert" />{{ say(T.shortensPeriod) }}</li>
+      <li v-if="shortened.length > 0" class="is-warn"><AppIcon :icon="TriangleAlert" />{{ say(T.shortensPeriods(listed(shortened))) }}</li>
       <li v-if="reminder" class="is-warn"><AppIcon :icon="Info" />{{ say(reminder) }}</li>
-      <li v-else-if="against.length === 0 && !refusal && !isRefused && !shortensPeriod" class="passed"
+      <li v-else-if="against.length === 0 && !refusal && !isRefused && shortened.length === 0" class="passed"
         ><AppIcon :icon="CircleCheck" />{{ say(T.nothingFound) }}</li
       >
       <li v-for="{ words } in others" :key="words.en" class="soft"><AppIcon :icon="Info" />{{ say(withShortDays(words)) }}{{ say(T.notNow) }}</li>

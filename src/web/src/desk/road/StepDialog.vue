@@ -11,6 +11,7 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { dayNamed } from '../calendar.ts';
+import { toLocal } from '../local-time.ts';
 import { gapsIn } from '../notices/known.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import NoticeText from '../parts/NoticeText.vue';
@@ -43,12 +44,25 @@ const runningPeriods = next.blockers.flatMap(({ can_be_set_aside: possible, peri
 const foundPeriods = ref<string[]>([]);
 /** All periods that are cut short. */
 const named = computed(() => [...new Set([...runningPeriods, ...foundPeriods.value])]);
+const namePeriod = (name: string): Said => PERIODS[name] ?? said(name, name);
 const reasons = reactive<Record<string, string>>({});
 /** A result can be published before all objections are answered. */
 const unanswered = computed(() => next.action === 'publish_result' && next.blockers.some((own) => own.can_be_set_aside));
 const reason = ref('');
 const opens = ref(road.proposed_voting?.opens ?? next.opens ?? '');
 const closes = ref(road.proposed_voting?.closes ?? next.closes ?? '');
+const proposed = { opens: opens.value, closes: closes.value };
+const isEndChosen = ref(false);
+// The end moves with the first day until it is chosen too. Otherwise a later start would shorten the voting unnoticed.
+watch(
+  opens,
+  (start) => {
+    const shift = Date.parse(toLocal(start).day) - Date.parse(toLocal(proposed.opens).day);
+    const end = new Date(Date.parse(proposed.closes) + shift);
+    if (!isEndChosen.value && !Number.isNaN(end.getTime())) closes.value = end.toISOString();
+  },
+  { flush: 'sync' },
+);
 const { sending, problem, wrong, clear, send } = useForm();
 
 const given = computed(() => Object.fromEntries(named.value.flatMap((name) => (reasons[name]?.trim() ? [[name, reasons[name].trim()]] : []))));
@@ -124,14 +138,14 @@ const take = (): Promise<void> =>
             :against="against"
             :reminder="reminder"
             :refusal="refusal"
-            :shortens-period="named.length > 0"
+            :shortened="named.map(namePeriod)"
             :is-refused="problem !== undefined"
           />
           <SecrecyNote v-if="next.action === 'publish_result'" :community="community" :poll="poll" stage="counted" @ready="isNoteShown = true" />
           <template v-if="next.action === 'announce'">
             <div class="voting-times">
               <TimeField v-model="opens" :label="say(T.opens)" :wrong="wrong['opens']" />
-              <TimeField v-model="closes" :label="say(T.closes)" :wrong="wrong['closes']" ends />
+              <TimeField v-model="closes" :label="say(T.closes)" :wrong="wrong['closes']" ends @update:model-value="isEndChosen = true" />
             </div>
             <VotingDays :plan="tried?.plan ?? []" />
           </template>
@@ -139,7 +153,7 @@ const take = (): Promise<void> =>
             v-for="name in named"
             :key="name"
             :model-value="reasons[name] ?? ''"
-            :label="say(labelled(PERIODS[name] ?? said(name, name), T.why))"
+            :label="say(labelled(namePeriod(name), T.why))"
             :lines="3"
             :most="1000"
             :wrong="wrong[PREFIX.slice(1) + name] ?? ''"
