@@ -4,7 +4,7 @@ import type { Schema } from '../src/base/asked.ts';
 import { buildingOf } from '../src/base/candidate.ts';
 import { service } from '../src/base/service.ts';
 import { day } from '../src/desk/calendar.ts';
-import { findFilingDay, listDates, listPlanned, nameDay } from '../src/desk/road/dates.ts';
+import { findFilingDay, findPeriodStart, listDates, listPlanned, nameDay } from '../src/desk/road/dates.ts';
 import { findNextStep } from '../src/desk/road/next-step.ts';
 import type { Progress } from '../src/desk/road/progress.ts';
 import { toLine } from '../src/desk/today/task-line.ts';
@@ -102,8 +102,9 @@ it('a tower whose roll names no building has no blank for a name, and its candid
 
 it('a planned period is shaded from the day on which its notice hangs, and a vote that never began has no days', () => {
   const plan: Schema<'PlanStage'>[] = [{ state: 'candidates_published', from: '2027-01-19', post_by: '2027-01-21', until: '2027-01-28', provisional: false }];
-  expect(listPlanned(plan).spans.map(({ first, last }) => [nameDay(first).zh, last - first])).toEqual([['1月21日', 7]]);
+  expect(listPlanned(plan).spans.map(({ kind, first, last }) => [kind, nameDay(first).zh, last - first])).toEqual([['expected', '1月21日', 7]]);
   const { poll, road } = at({ state: 'announced', stops: [] }, [{ period: 'notice', began: '2027-01-10T02:00:00Z', last_day: '2027-01-25' }]);
+  expect([findPeriodStart(poll, 'announced'), findPeriodStart(poll, 'nominating')]).toEqual(['2027-01-10T02:00:00Z', undefined]);
   const countDays = (kind: string): number => listDates(poll, road, [createTask(kind, { poll: 'p' })]).milestones.length;
   expect([countDays('name_trustees'), countDays('cancel_lapsed')]).toEqual([2, 0]);
   expect(listDates(poll, { ...road, state: 'cancelled' }, []).milestones).toEqual([]);

@@ -10,7 +10,7 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import { serviceNow } from '../../base/service.ts';
 import { DAY } from '../local-time.ts';
 import { tasksOf, usePlace } from '../work.ts';
-import { dayFrom, findFilingDay, nameDay } from './dates.ts';
+import { dayFrom, findFilingDay, findPeriodStart, nameDay } from './dates.ts';
 import { isCounted, type Progress } from './progress.ts';
 import './road.css';
 import { aboutDay, STOPS } from './words.ts';
@@ -25,7 +25,10 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Said | unde
   const { id, meeting } = progress.poll;
   // The voting ends as announced, even if the service closes it later. An end at midnight belongs to the day before.
   const ended = state === 'closed' && meeting && progress.road.state !== 'cancelled' ? new Date(Date.parse(meeting.closes) - 1).toISOString() : undefined;
-  const at = ended ?? reached ?? (state === 'open' && progress.road.state !== 'cancelled' ? meeting?.opens : undefined);
+  const at =
+    ended ??
+    (reached && (findPeriodStart(progress.poll, state) ?? reached)) ??
+    (state === 'open' && progress.road.state !== 'cancelled' ? meeting?.opens : undefined);
   if (at) return isOld(at) ? day(at) : short(day(at));
   const stage = progress.road.plan.find((one) => one.state === (state === 'closed' ? 'open' : state));
   // After the count the filing has the date of its task, and a poll that decided nothing has none.

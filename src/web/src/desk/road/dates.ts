@@ -31,7 +31,8 @@ export const closeOf = ({ periods, meeting }: Schema<'Poll'>): string | undefine
   periods.find(({ period }) => period === 'vote_window')?.ends ?? meeting?.closes;
 
 export interface Span {
-  readonly kind: 'voting' | 'posted';
+  /** `expected` is a period whose notice does not hang yet. */
+  readonly kind: 'voting' | 'posted' | 'expected';
   readonly first: number;
   readonly last: number;
 }
@@ -57,6 +58,17 @@ const POSTED: Readonly<Record<string, readonly [begins: Said, ends: Said]>> = {
   notice: [said('会议公告', 'Meeting announced'), said('会议公告期满', 'Notice of the meeting ends')],
   result_comment: [said('结果公示', 'Result published'), said('结果公示期满', 'Last day to object to the result')],
 };
+const PERIOD_OF: Partial<Record<Phase, string>> = {
+  roll_published: 'roll',
+  candidates_published: 'candidates',
+  announced: 'notice',
+  published: 'result_comment',
+};
+
+/** When the period of a stage began. That is later than the step if its notice was hung later. */
+export const findPeriodStart = ({ periods }: Schema<'Poll'>, state: Phase): string | undefined =>
+  periods.find(({ period }) => period === PERIOD_OF[state])?.began;
+
 const NOTICE_OF: Readonly<Record<string, string>> = { roll: 'roll', candidates: 'candidates', notice: 'meeting', result_comment: 'result' };
 const FILE = said('备案期限', 'file');
 const HANG = said('贴好', 'hang');
@@ -78,18 +90,20 @@ export const findFilingDay = (poll: string, tasks: readonly Schema<'EstateTask'>
 type Names = readonly [name: Said, brief: Said];
 /** What the first and the last day of each stage are called in a plan. */
 const PLANNED: Readonly<Record<string, { from?: Names; until?: Names; span?: Span['kind'] }>> = {
-  roll_published: { from: [said('公布业主名册', 'Publish the roll'), said('名册', 'roll')], span: 'posted' },
+  roll_published: { from: [said('公布业主名册', 'Publish the roll'), said('名册', 'roll')], span: 'expected' },
   nominating: {
     from: [said('开始候选人报名', 'Nominations open'), said('报名', 'stand')],
     until: [said('报名截止', 'Nominations close'), said('报名止', 'ends')],
   },
-  candidates_published: { from: [said('公布候选人', 'Publish the candidates'), said('候选人', 'list')], span: 'posted' },
+  candidates_published: { from: [said('公布候选人', 'Publish the candidates'), said('候选人', 'list')], span: 'expected' },
   announced: { from: [said('发布会议公告', 'Announce the meeting'), said('公告', 'notice')] },
   open: { from: [said('投票开始', 'Voting begins'), said('投票', 'opens')], until: [said('投票截止', 'Voting ends'), said('截止', 'closes')], span: 'voting' },
-  published: { from: [said('公布结果', 'Publish the result'), said('结果', 'result')], span: 'posted' },
+  published: { from: [said('公布结果', 'Publish the result'), said('结果', 'result')], span: 'expected' },
   final: { from: [said('结果生效', 'The result is final'), said('生效', 'final')] },
-  filed: { until: [said('最晚这天备案，不用等结果生效', 'Last day to file, even if the result is not final'), FILE] },
+  filed: { until: [said('最晚这天备案', 'Last day to file'), FILE] },
 };
+
+const FILE_BEFORE_FINAL: Names = [said('最晚这天备案，不用等结果生效', 'Last day to file, even if the result is not final'), FILE];
 
 /** The days of a plan that the poll's own periods do not tell. Without a road, no stage is reached. */
 export function listPlanned(plan: readonly Schema<'PlanStage'>[], road?: Schema<'PollRoad'>): Dates {
@@ -107,7 +121,8 @@ export function listPlanned(plan: readonly Schema<'PlanStage'>[], road?: Schema<
       if (state === 'nominating') add(until, names.until, true);
     } else if (!isReached(reachedWith[state] ?? state)) {
       add(from, names.from);
-      add(until, names.until);
+      const isBeforeFinal = state === 'filed' && until !== undefined && plan.some((stage) => stage.state === 'final' && stage.from > until);
+      add(until, isBeforeFinal ? FILE_BEFORE_FINAL : names.until);
       // The days for hanging a notice are no part of its period.
       if (names.span && until) spans.push({ kind: names.span, first: dayFrom(postBy ?? from), last: dayFrom(until) });
     }

@@ -34,6 +34,7 @@ const nameDayOf = ({ day, plan }: Milestone): Said => (plan ? aboutDay(nameDay(d
 const KINDS = [
   ['voting', T.votingDays],
   ['posted', T.postedDays],
+  ['expected', T.expectedDays],
 ] as const;
 </script>
 

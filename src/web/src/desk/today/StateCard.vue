@@ -18,7 +18,7 @@ const stages = computed(() => {
   const needed = counting.trustees_needed;
   const ofTrustees = (done: number) => ({ isDone: done >= needed, word: said(`已有 ${done} 位，要 ${needed} 位`, `${done} of ${needed}`) });
   return [
-    { name: T.papers, isDone: !counting.papers_open },
+    { name: T.papers, isDone: !counting.papers_open, ...(!counting.papers_open && { word: T.noPapersLeft }) },
     { name: T.signatures, ...ofTrustees(counting.signed) },
     { name: T.shares, ...ofTrustees(counting.shared) },
   ];
