@@ -227,7 +227,8 @@ fn a_duty_is_ticked_or_handed_on_to_its_draft_and_a_sale_reaches_the_roll(server
     let seller = members.as_array().unwrap().iter().find(|member| member["name"] == "李四").unwrap();
     let answer = chair.post(&format!("{term}/events"), &json!({ "kind": "sold_flat", "member": seller["id"] }));
     assert!(answer.status < 300, "{}", answer.text);
-    assert_eq!(find_task(&read_list(&chair, &community), "record_sale")["screen"], "roll/1-1-102");
+    let sale = find_task(&read_list(&chair, &community), "record_sale").clone();
+    assert_eq!((&sale["title"]["zh"], &sale["screen"]), (&json!("把名册上的1栋1单元102改成新业主"), &json!("roll/1-1-102")));
     chair.takes(&community, ROLL.replace("李四,990104196705178472", "王小明,99010419781216883X").as_bytes());
     assert!(!list_kinds(&read_list(&chair, &community)).contains(&"record_sale"));
 }
@@ -278,7 +279,8 @@ fn homes_without_a_delivery_have_one_count_until_the_votes_are_counted(server: &
     assert_eq!(read_counts(&desk.open.poll.chair), (json!("soon"), json!(false)));
     let voting = read_list(&desk.open.poll.chair, &community);
     let position = |kind| list_kinds(&voting).iter().position(|listed| *listed == kind).unwrap();
-    assert_eq!(position("remind_voters") + 1, position("deliveries"), "{voting}");
+    assert_eq!(position("deliveries") + 1, position("remind_voters"), "four of six have no slip: {voting}");
+    assert!(find_task(&voting, "deliveries")["hint"]["zh"].as_str().unwrap().starts_with("投票已经开始，请马上办"), "{voting}");
     assert!(find_task(&voting, "remind_voters")["title"]["zh"].as_str().unwrap().starts_with("还差 3 人、"), "{voting}");
     assert_eq!((&voting["polls"][0]["turnout"]["took_part"]["people"], &voting["polls"][0]["stage"]), (&json!(1), &json!(3)));
 
@@ -293,6 +295,7 @@ fn homes_without_a_delivery_have_one_count_until_the_votes_are_counted(server: &
     let counting = read_list(chair, &community);
     assert_eq!((&counting["lists"][0]["id"], &counting["lists"][0]["title"]), (&survey["id"], &json!("充电棚")));
     assert_eq!((&counting["tasks"][0]["kind"], &counting["tasks"][0]["screen"]), (&json!("finish_count"), &json!("count")));
+    assert!(counting["tasks"][0]["details"].to_string().contains("不能再补送达记录"), "{counting}");
     assert_eq!(read_list(&desk.tellers[0], &community)["tasks"][0]["urgency"], "blocking");
     let row = read_first_row(server, &supervise(server, &community));
     assert_eq!(row["tasks"][0]["key"], counting["tasks"][0]["key"]);

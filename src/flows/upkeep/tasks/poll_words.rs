@@ -156,8 +156,8 @@ pub(super) const NAME_TRUSTEES: Template = Template {
     wording: Wording {
         title: ["指定计票受托人", "Name the trustees"],
         hint: [
-            "他们保管手机票的钥匙；不指定，投票就开始不了",
-            "They hold the key to the phones' ballots. Without them the voting cannot begin",
+            "他们分开保管手机票的钥匙，不是点纸票的计票人；不指定，投票就开始不了",
+            "They share the key to the phones' ballots, and are not the tellers. Without them the voting cannot begin",
         ],
         button: ["去指定", "Name them"],
         screen: Screen::Poll("opening"),
@@ -184,7 +184,10 @@ pub(super) const MAKE_KEYS: Template = Template {
     stakes: Stakes::Vote,
     wording: Wording {
         title: ["请计票受托人制作钥匙", "Have the trustees make their keys"],
-        hint: ["不办好，投票就不能按时开始", "Without it the voting cannot begin at its time"],
+        hint: [
+            "每人在自己的电脑上打开链接来做；做不完，投票就不能按时开始",
+            "Each opens a link on their own computer. Until all have finished, the voting cannot begin",
+        ],
         button: ["看还在等谁", "See who is still to act"],
         screen: Screen::Poll("opening"),
     },
@@ -210,7 +213,10 @@ pub(super) const LOCK_OPENING: Template = Template {
     stakes: Stakes::Vote,
     wording: Wording {
         title: ["把受托人、名册和规则全部锁定", "Lock trustees, voters and rules"],
-        hint: ["不办好，投票就不能按时开始", "Without it the voting cannot begin at its time"],
+        hint: [
+            "锁定以后谁也改不了；不锁定，投票就不能按时开始",
+            "After that nobody can change them. Without it the voting cannot begin at its time",
+        ],
         button: ["去锁定", "Lock"],
         screen: Screen::Poll("opening"),
     },
@@ -369,7 +375,7 @@ pub(super) const UPLOAD_OFFICERS: Template = Template {
     roles: GROUP,
     stakes: Stakes::Usual,
     wording: Wording {
-        title: ["上传写明主任、副主任的委员名单", "Upload the list that names the director and deputies"],
+        title: ["上传写明主任、副主任的《当选名单》", "Upload the list that names the director and deputies"],
         hint: ["备案要用，签字以后拍照上传", "The filing needs it, with signatures"],
         button: ["去上传", "Upload"],
         screen: Screen::Poll("filing"),

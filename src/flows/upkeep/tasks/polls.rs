@@ -19,6 +19,7 @@ use crate::flows::governance::duties::{self, OpenDuty};
 use crate::flows::owners::rolls::{self, overlaps};
 use crate::flows::upkeep::tasks::backlog_words::describe_backlog;
 use crate::flows::upkeep::tasks::backlogs::{BacklogKind, PollBacklogs};
+use crate::flows::upkeep::tasks::kind::TaskKind;
 use crate::flows::upkeep::tasks::objections::date_objections;
 use crate::flows::upkeep::tasks::petitions::PetitionPlan;
 use crate::flows::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
@@ -40,6 +41,11 @@ use crate::store::voting::{opening, paper, poll_staff, slip_delivery};
 /// A result becomes final by itself. Only if that has not happened after so long is it somebody's task, in milliseconds.
 const FINAL_GRACE_MS: Millis = 15 * 60 * 1000;
 const MIN_TELLERS: usize = 2;
+/// The count's task comes first, but ends the time for these records.
+const DELIVERIES_FIRST: Text = [
+    "开票以后就不能再补送达记录；送到了还没登记的，请先登记。",
+    "Deliveries cannot be recorded after the count, so record them first.",
+];
 
 /// Whether [`list_poll_tasks`] lists the duty.
 pub(super) const fn is_about_result(duty: Duty) -> bool {
@@ -112,7 +118,13 @@ pub(super) fn list_poll_tasks(
     tasks.extend(list_notice_tasks(&facts)?);
     tasks.extend(list_counted_tasks(ctx, &facts)?);
     if oversees {
-        tasks.extend(list_road_tasks(ctx, &facts)?);
+        let lacks_deliveries = tasks.iter().any(|task| task.kind == TaskKind::Backlog(BacklogKind::Deliveries));
+        for mut task in list_road_tasks(ctx, &facts)? {
+            if lacks_deliveries && poll.phase() == Phase::Closed {
+                task.details.push(DELIVERIES_FIRST.map(str::to_owned));
+            }
+            tasks.push(task);
+        }
     }
     if tasks.iter().all(|task| task.kind != words::NAME_TELLERS.kind) {
         tasks.extend(find_paper_task(ctx, &facts)?);
@@ -330,6 +342,15 @@ fn find_readiness_day(poll: &Poll) -> Result<Option<Date>> {
     poll.course.ends().map(|end| find_last_day(poll, end)).transpose()
 }
 
+/// Once the voting runs, such a task's date is only the last chance, and must not be read as time to spare.
+fn urge_during_voting(mut task: Task, poll: &Poll) -> Task {
+    if poll.phase() == Phase::Open {
+        let [zh, en] = &task.hint;
+        task.hint = [format!("投票已经开始，请马上办。{zh}"), format!("Voting has begun, so do it now. {en}")];
+    }
+    task
+}
+
 /// The next of the preparations for the voting, given what is missing.
 pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal]) -> Result<Option<Task>> {
     let in_order = [
@@ -384,7 +405,7 @@ fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Opti
         ]
         .map(str::to_owned);
     }
-    Ok(Some(task))
+    Ok(Some(urge_during_voting(task, facts.poll)))
 }
 
 /// No rule sets a day for the count, so its task says how long it has waited.
@@ -477,10 +498,13 @@ fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<T
         return Ok(tasks);
     }
     let due = find_readiness_day(poll)?;
+    // How many people can be left out without losing the two thirds.
+    let mut spare_count = usize::MAX;
     if poll.phase() == Phase::Open
         && let Some(PhaseProgress::Voting { turnout, required_turnout }) = timeline::load_phase_progress(ctx, poll)?
         && let Some([zh, en]) = describe_shortfall(required_turnout, turnout.took_part)
     {
+        spare_count = usize::try_from(turnout.entitled.people.saturating_sub(required_turnout.people))?;
         tasks.push(words::REMIND_VOTERS.build().with_words([zh.as_str(), en.as_str()]).with_due(due));
     }
     let count = match facts.counted.tasks.iter().find(|backlog| backlog.kind == BacklogKind::Deliveries) {
@@ -491,7 +515,7 @@ fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<T
         None => 0,
     };
     let Some(task) = describe_backlog(BacklogKind::Deliveries, count).filter(|_| count > 0) else { return Ok(tasks) };
-    tasks.push(if poll.phase() == Phase::Closed {
+    let task = if poll.phase() == Phase::Closed {
         let title = [format!("补登 {count} 户的送达记录"), format!("Deliveries that are not on record: {count}")];
         let hint = ["送到了的请在计票完成以前登记，以后不能再补", "Record those that were made before the count is done"];
         Task { title, hint: hint.map(str::to_owned), button: ["去登记", "Record"], ..task }
@@ -501,8 +525,14 @@ fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<T
         let promised_day = polls::local_day(poll, promised_at)?;
         Task { hint: hint.map(str::to_owned), due: Some(due.map_or(promised_day, |due| due.min(promised_day))), ..task }
     } else {
-        task.with_due(due)
-    });
+        urge_during_voting(task.with_due(due), poll)
+    };
+    // Reminders cannot bring the two thirds while so many have no slip.
+    if count > spare_count {
+        tasks.insert(0, task.with_stakes(Stakes::Vote));
+    } else {
+        tasks.push(task);
+    }
     Ok(tasks)
 }
 
@@ -514,7 +544,7 @@ fn find_paper_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
         _ => return Ok(None),
     };
     let is_due = opening::is_prepared(ctx.conn, id)? && paper::count(ctx.conn, id)? == 0;
-    Ok(find_readiness_day(poll)?.filter(|_| is_due).map(|day| template.build().with_due(Some(day))))
+    Ok(find_readiness_day(poll)?.filter(|_| is_due).map(|day| urge_during_voting(template.build().with_due(Some(day)), poll)))
 }
 
 /// The end of the envelopes' entry is no day to wait for, since the count stands still until then. So it is no task's date.

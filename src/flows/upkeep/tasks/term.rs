@@ -3,6 +3,7 @@
 use jiff::civil::Date;
 
 use crate::assembly::duties::Duty;
+use crate::assembly::list::table::label_unit;
 use crate::assembly::term::{EventKind, Member, Office, Term};
 use crate::flows::accounts::committee::{self, StoredTerm};
 use crate::flows::governance::duties::OpenDuty;
@@ -133,6 +134,6 @@ fn find_sale_task(ctx: &mut Context<'_>, community: &str, seller: &Member) -> Re
     let parts = [&holding.unit.building, &holding.unit.stair, &holding.unit.room];
     let flat = parts.into_iter().filter(|part| !part.is_empty()).map(String::as_str).collect::<Vec<_>>().join("-");
     let segment = flat.replace('%', "%25").replace('/', "%2F").replace('#', "%23").replace('?', "%3F");
-    let task = words::RECORD_SALE.build().with_name(&flat);
+    let task = words::RECORD_SALE.build().with_name(&label_unit(&holding.unit));
     Ok(Some(Task { screen: task.screen.replace("ID", &segment), subject: Some(seller.id.clone()), ..task }))
 }

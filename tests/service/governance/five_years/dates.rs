@@ -48,7 +48,13 @@ pub(super) fn assert_same_dates(estate: &Estate<'_>, list: &Value) {
     let row = estate.clerk.get(&estate.overview).ok(200)["items"][0].take();
     for other in items(&row["tasks"]) {
         let own = tasks.iter().find(|task| task["key"] == other["key"]);
-        assert!(own.is_none_or(|task| task["due"] == other["due"]), "the overview has {other}: {list}");
+        // A duty stays in the overview while the tasks of a draft stand for it.
+        let has_same_date = |task: &Value| task["due"] == other["due"];
+        let is_in_draft = || tasks.iter().any(|task| task["poll"].is_string() && has_same_date(task));
+        assert!(own.map_or_else(is_in_draft, has_same_date), "the overview has {other}: {list}");
+    }
+    for task in tasks.iter().filter(|task| task["kind"] == "file_result" || task["kind"] == "report_decision") {
+        assert!(items(&row["tasks"]).iter().any(|other| other["key"] == task["key"]), "the overview lacks {task}: {row}");
     }
     for date in items(&row["overdue"]).iter().chain(row.get("next")) {
         compare("the overview", &date["kind"], &Value::Null, &date["day"]);
