@@ -87,8 +87,8 @@ export const T = {
     'The ballots from the owners’ phones are locked in an electronic box. After the voting the trustees use their keys to learn how many votes each choice got: they “open the sums”. Only totals come out; ballots are not opened one by one.',
   ),
   what: said(
-    '钥匙是一个小文件，就在您这台电脑上做。请准备好纸和笔。请留出半小时；有别的受托人的，中间要互相打电话核对数字。投票结束后再来一次。',
-    'A key is a small file, made here on your computer. Have pen and paper at hand. Allow half an hour, with a call to each other trustee. One more visit follows after the voting.',
+    '钥匙是一个小文件，就在您这台电脑上做。请准备好纸和笔。请留出半小时；要和别的受托人打电话核对的，页面会告诉您。投票结束后再来一次。',
+    'A key is a small file, made here on your computer. Have pen and paper at hand. Allow half an hour; the page says if you have to ring other trustees. One more visit follows after the voting.',
   ),
   weChat: said(
     '微信里存不了钥匙文件。请回到聊天，复制那个链接，用电脑上的浏览器打开。',
@@ -186,7 +186,7 @@ export const T = {
     'The voting has ended; papers are counted and ballots added up. Then this page asks you to sign.',
   ),
   tryKey: said('试试钥匙还打不打得开', 'Try whether my key still opens'),
-  keyGood: said('您的钥匙文件和口令都是对的。', 'Your key file and passphrase are right.'),
+  keyGood: said('您的钥匙打开了，是对的。', 'Your key is open, and it is the right one.'),
   watch: said('投票期间多把一道关（可以不做）', 'One more safeguard during the voting (optional)'),
   watchWhy: said(
     '防改码好比票箱此刻的封条，是一个小文件。隔几天存一份，签名前放进来，就能查出有没有人删过选票。',

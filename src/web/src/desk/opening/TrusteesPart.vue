@@ -47,7 +47,13 @@ const rows = computed(() =>
     const task = taskOf(own);
     const did = own.shared ? STANDINGS.shared : own.signature ? STANDINGS.signed : count ? STANDINGS.signing : STANDINGS.given;
     const link = linkOf(poll, own.place);
-    return { ...own, task, hasLink: Boolean(link), says: task ? STANDINGS[task] : did, words: task ? say(askTrustee(own.name, title, task, link)) : '' };
+    return {
+      ...own,
+      task,
+      hasLink: Boolean(link),
+      says: task ? STANDINGS[task] : did,
+      words: task ? say(askTrustee(own.name, title, task, link, Boolean(own.member))) : '',
+    };
   }),
 );
 const missing = computed(() => rows.value.filter(({ task }) => task).map(({ name }) => name));
