@@ -39,8 +39,15 @@ export function judgeFiling(state: string, { checklist, gaps, dealings }: Schema
   }
   if (event === 'refused')
     return settled(said('街道不予备案', 'The office has refused the filing'), said('请问清理由和补救的办法。', 'Ask why, and what can be done.'));
-  if (event === 'handed_in' && missing === 0)
-    return settled(said('已经递交，等街道答复', 'Handed in: waiting for the office'), said('有了答复，请在这里记下。', 'Record its answer here.'));
+  const owesPaper = missing > 0 && dealings[dealings.length - 1]?.event === 'asked';
+  if (event === 'handed_in' && !owesPaper) {
+    const upload = said(
+      `还有 ${missing} 份没有上传留底；没有交给街道的，请补交。`,
+      `Papers without a copy here: ${missing}. Hand in any that the office lacks.`,
+    );
+    const advice = missing > 0 ? upload : said('有了答复，请在这里记下。', 'Record its answer here.');
+    return settled(said('已经递交，等街道答复', 'Handed in: waiting for the office'), advice);
+  }
   if (event === 'returned')
     return { heading: said('退回补正，改好再交', 'Returned: correct it and hand it in again'), advice: SIGN, next: 'print', isDue: true };
 

@@ -1,0 +1,22 @@
+/** The sentence at the top of 备案. */
+import { expect, it, vi } from 'vitest';
+import type { Schema } from '../src/base/asked.ts';
+import { judgeFiling } from '../src/desk/filing/verdict.ts';
+
+// The real ones ask the browser for its language and its address.
+vi.mock('../src/base/lang.ts', () => ({}));
+vi.mock('../src/desk/client.ts', () => ({}));
+
+const judge = (...events: string[]) => {
+  const filing = { checklist: [{ missing: true }, { missing: false }], gaps: [], dealings: events.map((event) => ({ event })) };
+  return judgeFiling('final', filing as unknown as Schema<'Filing'>, undefined);
+};
+
+it('says that a filing is handed in even if copies are not uploaded, until the office asks for a paper', () => {
+  expect([judge(), judge('handed_in'), judge('handed_in', 'asked')].map(({ heading }) => heading.zh)).toEqual([
+    '还差 1 份',
+    '已经递交，等街道答复',
+    '还差 1 份',
+  ]);
+  expect(judge('handed_in').advice.zh).toContain('还有 1 份没有上传');
+});
