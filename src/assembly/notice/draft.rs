@@ -264,13 +264,13 @@ fn place(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
             format!("可以扫下方的二维码报名，网址 {host} ；也可以到{office}填写报名表。咨询电话：{}。", or_gap(&known.phone))
         }
         _ if kind.is_about_voting() && !facts.rules.takes_electronic_votes() => format!(
-            "网上表决请用政府指定的平台。也可以投纸质选票，投票箱在：{}。行动不便的，请打电话 {} ，工作人员上门帮助。",
+            "网上表决请用政府指定的平台。也可以投纸质选票，投票箱在：{}。行动不便的，请打电话 {}，工作人员上门帮助。",
             listed(&known.boxes),
             or_gap(&known.phone),
         ),
         Kind::Meeting | Kind::VotingOpens | Kind::Reminder | Kind::Extension => format!(
             "用手机扫投票通知单上的二维码投票，网址 {host} 。也可以投纸质选票，投票箱在：{}。\
-             不会用手机或者行动不便的，请打电话 {} ，工作人员上门帮助。",
+             不会用手机或者行动不便的，请打电话 {}，工作人员上门帮助。",
             listed(&known.boxes),
             or_gap(&known.phone),
         ),

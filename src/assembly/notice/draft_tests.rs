@@ -126,7 +126,7 @@ fn what_the_service_knows_leaves_no_gap() {
     let meeting = draft_with(Kind::Meeting, &world.facts().with_package(&world.package.clone().into()), &known).unwrap();
     meeting.freeze().unwrap();
     assert!(part(&meeting, Part::PlaceAndWay).contains("投票箱在：3栋门厅、社区服务站。"));
-    assert!(part(&meeting, Part::PlaceAndWay).contains("请打电话 0431-88881111 ，"));
+    assert!(part(&meeting, Part::PlaceAndWay).contains("请打电话 0431-88881111，"));
     assert!(part(&meeting, Part::Objections).starts_with("有异议的，请在投票开始（2026年4月20日 08:00）前"));
 }
 

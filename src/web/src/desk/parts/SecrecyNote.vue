@@ -25,7 +25,7 @@ const MAY_SHOW = said('从合计可能推算出个别住户的选择。', "The t
 const ADVICE = {
   before: said('请不要向业主保证“绝对保密”。', 'Do not promise owners complete secrecy.'),
   voting: said('请不要对外说哪一户用纸质选票、哪一户用手机。', 'Tell nobody whether a home voted on paper or by phone.'),
-  counted: said('不影响结果；请不要对外说哪一户用了纸质选票。', 'The result stands. Tell nobody which homes voted on paper.'),
+  counted: said('不影响结果；请不要对外说哪一户是用什么方式投的。', 'The result stands. Tell nobody in which way a home voted.'),
 };
 
 function describe(secrecy: Answer<'/api/v1/communities/{community}/polls/{poll}/secrecy'>): Said[] {
