@@ -4801,6 +4801,14 @@ paths:
         required: true
         schema:
           type: string
+      - name: new_title
+        in: query
+        description: |-
+          Whether to add a number to a title that owners have seen, so that the notice of the cancellation cannot be taken for the new
+          poll's.
+        required: false
+        schema:
+          type: boolean
       - name: Idempotency-Key
         in: header
         description: Repeating the request with the same key within a day returns the same reply and changes nothing.

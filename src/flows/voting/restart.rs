@@ -13,7 +13,7 @@ use crate::store::voting::poll;
 
 /// Creates a new poll from a cancelled one. If the cancelled poll was a re-vote or a run-off, the new one is created from
 /// the first round.
-pub(crate) fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, cancelled: &Poll) -> Result<Poll> {
+pub(crate) fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, cancelled: &Poll, wants_new_title: bool) -> Result<Poll> {
     if cancelled.phase() != Phase::Cancelled {
         return Err(Refusal::Course(CourseRefusal::WrongPhase(cancelled.phase())).into());
     }
@@ -25,7 +25,10 @@ pub(crate) fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, cancelled
         let first_round = polls::lock(ctx, access, first_round)?;
         return ties::create_run_off(ctx, access, &first_round);
     }
-    let row = polls::copy_poll_row(ctx, cancelled)?;
+    let mut row = polls::copy_poll_row(ctx, cancelled)?;
+    if wants_new_title {
+        row.title = polls::find_free_title(ctx, access.community(), &row.title)?;
+    }
     poll::add(ctx.conn, &row)?;
     polls::record_origin(ctx, cancelled, &row.id, cancelled.origin.convener)?;
     polls::copy_agenda(ctx, cancelled, &row.id, None)?;

@@ -383,7 +383,9 @@ fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &
     step("cancel", &json!({ "reason": "事项写错了" }));
     assert!(is_asked(&estate) && find_answer().is_null());
     assert!(poll.ends_with(read_public("cancelled_poll").as_str().unwrap()) && read_public("days_late").is_null());
-    let again = estate.chair.request("POST", &format!("{poll}/begin-again")).send().ok(201);
+    let again = estate.chair.request("POST", &format!("{poll}/begin-again?new_title=true")).send().ok(201);
+    let old_title = estate.chair.get(&poll).ok(200)["title"].take();
+    assert_eq!(again["title"], format!("{}（第2次）", old_title.as_str().unwrap()));
     let again = estate.path(&format!("polls/{}", id(&again)));
     assert!(!is_asked(&estate) && read_first_day(&estate.chair, &again).1);
 

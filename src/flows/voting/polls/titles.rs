@@ -14,7 +14,24 @@ pub(crate) fn find_free_title(ctx: &mut Context<'_>, community: &str, title: &st
     let (mut free, mut number) = (title.to_owned(), 1_u32);
     while rows.iter().any(|row| row.title == free) {
         number = number.saturating_add(1);
-        free = add_title_suffix(title, &format!("（第{number}次）"));
+        free = add_title_suffix(strip_number(title), &format!("（第{number}次）"));
     }
     Ok(free)
+}
+
+/// A title without the number that [`find_free_title`] gave it.
+fn strip_number(title: &str) -> &str {
+    let parts = title.strip_suffix("次）").and_then(|front| front.rsplit_once("（第"));
+    parts.filter(|(_, number)| number.parse::<u32>().is_ok()).map_or(title, |(plain, _)| plain)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::strip_number;
+
+    #[test]
+    fn only_an_added_number_is_stripped() {
+        let titles = ["临时会议（第2次）", "临时会议（第二次）", "临时会议"];
+        assert_eq!(titles.map(strip_number), ["临时会议", "临时会议（第二次）", "临时会议"]);
+    }
 }

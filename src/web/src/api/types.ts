@@ -20634,7 +20634,13 @@ export interface operations {
     };
     polls_begin_again: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description Whether to add a number to a title that owners have seen, so that the notice of the cancellation cannot be taken for the new
+                 *     poll's.
+                 */
+                new_title?: boolean;
+            };
             header?: {
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;

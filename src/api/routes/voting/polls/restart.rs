@@ -1,11 +1,21 @@
 //! Creates a new poll from a cancelled one.
 
+use serde::Deserialize;
+
 use crate::api::http::reply;
 use crate::api::views::polls::{Poll, poll_reply};
-use crate::api::{Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes};
+use crate::api::{Call, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes};
 use crate::flows::Right;
 use crate::flows::accounts::access;
 use crate::flows::voting::{polls, restart};
+
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct RestartQuery {
+    /// Whether to add a number to a title that owners have seen, so that the notice of the cancellation cannot be taken for the new
+    /// poll's.
+    new_title: Option<bool>,
+}
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, begin_again);
@@ -16,14 +26,14 @@ pub(super) fn routes(router: &mut Router) {
 /// Creates a draft with the same texts, questions, rules and contact, and all nominations that were neither rejected nor
 /// withdrawn. The community's roll is published again, and all periods restart. Only the chair may do this.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/begin-again",
-    tag = "polls", operation_id = "begin_again", params(PollPath),
+    tag = "polls", operation_id = "begin_again", params(PollPath, RestartQuery),
     responses((status = 201, description = "A draft", body = Poll, headers(("Location" = String), ("ETag" = String)))))]
-fn begin_again(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+fn begin_again(call: Call, path: PathParams<PollPath>, query: QueryParams<RestartQuery>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let cancelled_poll = polls::lock(ctx, &access, &path.poll)?;
-        let poll = restart::restart(ctx, &access, &cancelled_poll)?;
+        let poll = restart::restart(ctx, &access, &cancelled_poll, query.new_title == Some(true))?;
         let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
         Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
     })

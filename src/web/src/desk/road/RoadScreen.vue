@@ -104,7 +104,11 @@ const router = useRouter();
 /** A new poll with what the cancelled one had. */
 const beginAgain = (): Promise<void> =>
   send(async () => {
-    const made = await read(api.POST('/api/v1/communities/{community}/polls/{poll}/begin-again', { params: { path: { community, poll }, header: key('') } }));
+    const made = await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/begin-again', {
+        params: { path: { community, poll }, query: { new_title: true }, header: key('') },
+      }),
+    );
     await loadWork();
     await router.push(`/c/${community}/p/${made.id}/items`);
     tell(T.begunAgain);
