@@ -93,5 +93,7 @@ describe('the menu of the desk', () => {
       ['投票', 1, 0, '/c/c1/p/p2/opening'],
       ['小区事务', 1, 1, '/c/c1/lists'],
     ]);
+    const inPoll = buildMenu({ ...CHAIR, tasks, screen: SCREENS.find(({ path }) => path === 'notices') }).filter((entry) => entry.tasks > 0);
+    expect(inPoll.map((entry) => `${entry.name.zh} ${entry.tasks}`)).toEqual(['业主名册 1', '公告与异议 1', '小区事务 1']);
   });
 });

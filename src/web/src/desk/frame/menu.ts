@@ -121,8 +121,8 @@ export function buildMenu(view: Viewpoint): MenuEntry[] {
     const foundPaths = found.map(({ path }) => path);
     const lit = openTab !== undefined && paths.includes(openTab);
     const litTab = lit ? tabOf(pathOf(view.screen), foundPaths) : undefined;
-    const waiting = view.tasks.filter((task) => foundPaths.includes(findTabOfTask(task)));
-    // A tab belongs to the poll that is shown; an entry counts for the whole estate.
+    // Within a poll, the switch above counts what waits in the others. Elsewhere an entry counts for the whole estate.
+    const waiting = view.tasks.filter((task) => foundPaths.includes(findTabOfTask(task)) && (view.screen?.of !== 'poll' || isHere(task)));
     const tabs = found.map((tab) => ({
       ...tab,
       lit: tab.path === litTab,
@@ -130,8 +130,8 @@ export function buildMenu(view: Viewpoint): MenuEntry[] {
     }));
     const first = tabs.find(({ path }) => path === opens?.tab && opens.states.includes(view.poll?.state ?? '')) ?? tabs[0];
     if (!first) return [];
-    // From the estate's list, a badge must not lead into a poll where nothing waits.
-    const [other] = !view.screen && first.path !== TODAY && !waiting.some(isHere) ? waiting : [];
+    // A badge must not lead into a poll where nothing waits.
+    const [other] = first.path !== TODAY && !waiting.some(isHere) ? waiting : [];
     const to = other ? linkTo(findTabOfTask(other), view.community, other.poll) : first.to;
     const shown = paths.includes('nominations') && view.poll?.elects === false ? said('表决事项', 'Ballot') : name;
     // 今天 lists the tasks of all entries, so a count of only its own would contradict its list.

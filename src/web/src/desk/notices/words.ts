@@ -4,7 +4,7 @@ export const T = {
   heading: said('公告与张贴', 'Notices'),
   now: said('现在要做的', 'To do now'),
   cancelled: said('这次表决已经取消，没有公告要写。', 'This vote was cancelled; there are no notices to write.'),
-  nothing: said('现在没有要写、要贴的公告。', 'No notice has to be written or hung now.'),
+  nothing: said('这次表决现在没有要写、要贴的公告。', 'No notice of this vote has to be written or hung now.'),
   all: said('全部公告，按先后次序', 'All notices, in their order'),
   notice: said('公告', 'Notice'),
   state: said('情况', 'State'),
