@@ -248,6 +248,7 @@ fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
     poll.wait(server, u32::try_from((closes - server.now().as_millisecond()) / 1000).unwrap() - 600);
     let overdue = read_list(&poll.chair, &community);
     assert!(overdue["polls"][0]["note"]["zh"].as_str().unwrap().ends_with("开始投票，现在还没有开始"), "{overdue}");
+    assert!(find_task(&overdue, "name_trustees")["details"].to_string().contains("原定的开始时间已经过了"), "{overdue}");
     assert_eq!((read_marks(), list_kinds(&overdue).contains(&"cancel_lapsed")), ([false; 3], false));
     // From the same minute on for the owners and for the staff.
     poll.wait(server, 660);

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::stories;
 use crate::support::election::{Election, Nominee, codes, form, next_code, unit};
 use crate::support::pictures::{GPS, PAPER, contains, photo};
-use crate::support::server::Server;
+use crate::support::server::{Person, Server};
 use yepiao::api::Rates;
 
 const DAY: u32 = 24 * 3600;
@@ -196,7 +196,11 @@ fn without_a_phone_two_people_see_the_document(server: &Server) {
     let nominee = Nominee::of(&one.post(&nominations, &entry("107", "孙七")).ok(201));
     election.does(two, &nominee, "reviews", &json!({ "verdict": "accept" })).problem(409, "not_identified");
     election.does(one, &nominee, "identify", &json!({})).problem(409, "identified_already");
+    let tasks = format!("{}/tasks", election.path().split("/polls/").next().unwrap());
+    let waits_for_colleague = |member: &Person<'_>| member.get(&tasks).ok(200).to_string().contains("1 份报名等同事审查");
+    assert_eq!([one, two].map(waits_for_colleague), [true, false]);
     election.does(two, &nominee, "identify", &json!({})).ok(200);
+    assert!(!waits_for_colleague(one));
     let path = format!("{nominations}/{}/photo", nominee.id);
     let photographed =
         one.request("POST", &path).header("If-Match", &election.etag(&nominee)).raw("image/jpeg", &photo(40, 30)).send();

@@ -76,7 +76,11 @@ impl PetitionPlan {
             ];
         }
         // A draft's tasks count their delay from this day.
-        let missed = days::fill_day(["，本该在{}公布名册", "; the roll had to be published on {}"], self.step_day, self.today);
+        let missed = days::fill_day(
+            ["；逾期天数从最晚该动手的{}算起", "; the delay counts from {}, the last day to begin"],
+            self.step_day,
+            self.today,
+        );
         let [missed_zh, missed_en] = if phase == Phase::Draft { missed } else { Text::default() };
         [
             format!(

@@ -226,16 +226,16 @@ fn list_counted_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Ve
     Ok(tasks)
 }
 
-/// Each nomination needs two people, so those that the caller has reviewed wait for a colleague.
+/// Each nomination needs two people, so those that the caller has seen to wait for a colleague.
 fn describe_reviews(ctx: &mut Context<'_>, facts: &PollFacts<'_>, waiting: i64) -> Result<Option<Task>> {
-    let reviewed = nominations::count_half_reviewed_by(ctx, facts.poll, &facts.counted.access.caller().account)?;
-    let left = waiting.saturating_sub(i64::try_from(reviewed)?);
+    let done = nominations::count_left_to_others(ctx, facts.poll, &facts.counted.access.caller().account)?;
+    let left = waiting.saturating_sub(i64::try_from(done)?);
     if left > 0 {
         return Ok(describe_backlog(BacklogKind::Nominations, left));
     }
     Ok(describe_backlog(BacklogKind::Nominations, waiting).map(|task| Task {
         title: [format!("{waiting} 份报名等同事审查"), format!("Nominations that wait for a colleague: {waiting}")],
-        hint: ["您已经审查过了，请提醒另一位同事", "You have reviewed them; remind somebody else"].map(str::to_owned),
+        hint: ["现在要另一位同事登录来办，请提醒他", "It is a colleague's turn; please remind one"].map(str::to_owned),
         button: ["看报名情况", "See the nominations"],
         stakes: Stakes::Nothing,
         ..task
@@ -258,7 +258,9 @@ fn list_road_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<T
         Phase::Draft => Vec::from_iter(find_draft_task(ctx, facts)?),
         Phase::RollPublished | Phase::CandidatesPublished => Vec::from_iter(find_task_after_period(ctx, facts)?),
         Phase::Nominating => Vec::from_iter(find_nomination_task(ctx, facts)?),
-        Phase::Announced | Phase::Open => find_opening_task(facts)?.into_iter().chain(find_teller_task(ctx, facts)?).collect(),
+        Phase::Announced | Phase::Open => {
+            find_opening_task(facts, ctx.now)?.into_iter().chain(find_teller_task(ctx, facts)?).collect()
+        }
         Phase::Closed => Vec::from_iter(find_count_task(ctx, facts)?),
         Phase::Counted => Vec::from_iter(find_publishing_task(poll, facts.duties).filter(|_| !facts.is_step_held())),
         Phase::Published | Phase::Final => list_result_tasks(ctx, facts)?,
@@ -352,7 +354,7 @@ fn urge_during_voting(mut task: Task, poll: &Poll) -> Task {
 }
 
 /// The next of the preparations for the voting, given what is missing.
-pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal]) -> Result<Option<Task>> {
+pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Millis) -> Result<Option<Task>> {
     let in_order = [
         (Refusal::TrusteesUnnamed, words::NAME_TRUSTEES),
         (Refusal::VotersNotFrozen, words::LOCK_VOTERS),
@@ -363,7 +365,13 @@ pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal]) -> Result<
     let mut templates = in_order.into_iter().filter(|(refusal, _)| missing.contains(refusal)).map(|(_, template)| template);
     let Some(template) = templates.next() else { return Ok(None) };
     let mut task = template.build().with_due(find_eve_of_voting(poll)?);
-    if templates.next().is_some() {
+    if poll.course.announced().is_some_and(|meeting| meeting.opens <= now) {
+        let words = [
+            "原定的开始时间已经过了。办完剩下的几步才能开始投票，截止时间不会因此推后。",
+            "The voting was to have begun. It can once the remaining steps are done, but its end does not move.",
+        ];
+        task.details.push(words.map(str::to_owned));
+    } else if templates.next().is_some() {
         let words = [
             "后面还有几步，都要在这一天以前办完，请早点开始。",
             "More steps follow, and all have to be done by that day. Begin early.",
@@ -373,10 +381,10 @@ pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal]) -> Result<
     Ok(Some(task))
 }
 
-fn find_opening_task(facts: &PollFacts<'_>) -> Result<Option<Task>> {
+fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>> {
     let (poll, blockers) = (facts.poll, &facts.counted.opening_blockers);
     let missing: Vec<Refusal> = blockers.iter().map(|(refusal, _)| *refusal).collect();
-    if let Some(task) = find_preparation_task(poll, &missing)? {
+    if let Some(task) = find_preparation_task(poll, &missing, now)? {
         return Ok(Some(task));
     }
     let Some((refusal, explanation)) = blockers.first() else { return Ok(None) };

@@ -74,7 +74,7 @@ fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
         Phase::Announced if !counts.preparations.prepared.contains(id) => {
             let mut missing = timeline::list_missing_preparations(&counts.preparations, id);
             missing.push(Refusal::Course(CourseRefusal::NoOpening));
-            polls::find_preparation_task(poll, &missing)?
+            polls::find_preparation_task(poll, &missing, facts.now)?
         }
         Phase::Closed => Some(polls::date_count(poll_words::FINISH_COUNT.build(), poll)?),
         Phase::Counted => polls::find_publishing_task(poll, facts.duties).filter(|_| objections.is_none()),

@@ -30,7 +30,7 @@ pub(crate) use own::{ListedNomination, find_own, list_own, submit_own};
 pub(crate) use publish::{
     OrderMethod, differs_from_published, find_published_content, find_published_form, list, publish, published_photo,
 };
-pub(crate) use review::{count_half_reviewed_by, get_details, get_photo, nominee, nominee_name, page, reset_reviews, review};
+pub(crate) use review::{count_left_to_others, get_details, get_photo, nominee, nominee_name, page, reset_reviews, review};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 

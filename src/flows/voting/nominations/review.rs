@@ -164,9 +164,13 @@ pub(crate) fn reset_reviews(
     Ok(stored)
 }
 
-/// How many nominations this account has reviewed that still wait for another review.
-pub(crate) fn count_half_reviewed_by(ctx: &mut Context<'_>, poll: &polls::Poll, account: &str) -> Result<usize> {
+/// How many nominations wait for somebody else, because this account has done its part of the identity check or of the review.
+pub(crate) fn count_left_to_others(ctx: &mut Context<'_>, poll: &polls::Poll, account: &str) -> Result<usize> {
     let waiting = load_all(ctx, poll)?.into_iter().filter(|stored| stored.row.standing == NominationStatus::InReview);
     let contents = waiting.filter_map(|stored| stored.content);
-    Ok(contents.filter(|content| content.nomination.reviews().iter().any(|review| review.by.0 == account)).count())
+    let left = contents.filter(|content| {
+        let awaits_witness = !content.identified.is_sufficient() && content.identified.by_document.iter().any(|by| by == account);
+        awaits_witness || content.nomination.reviews().iter().any(|review| review.by.0 == account)
+    });
+    Ok(left.count())
 }

@@ -8,6 +8,7 @@ import { ask, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { serviceNow } from '../../base/service.ts';
 import { moment } from '../calendar.ts';
 import { linkTo } from '../link.ts';
 import { readServing } from '../people/staff.ts';
@@ -72,7 +73,10 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
     <p v-if="!before" class="panel">{{ say(T.past) }}</p>
     <p v-else-if="!value.poll.meeting" class="panel">{{ say(T.notYet) }}</p>
     <template v-else>
-      <p v-if="!value.opening">{{ say(T.begins) }}<strong>{{ say(moment(value.poll.meeting.opens)) }}</strong> {{ say(T.before) }}</p>
+      <p v-if="!value.opening"
+        >{{ say(T.begins) }}<strong>{{ say(moment(value.poll.meeting.opens)) }}</strong>
+        {{ say(Date.parse(value.poll.meeting.opens) > serviceNow() ? T.before : T.late) }}</p
+      >
       <p v-else-if="value.blockers.length === 0" class="panel good">✓ {{ say(T.ready) }} <strong>{{ say(moment(value.poll.meeting.opens)) }}</strong></p>
       <div v-else class="panel warn">
         <p>{{ say(T.blocked) }}</p>

@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
 import { deadline } from '../calendar.ts';
-import { citeLaw } from '../law.ts';
+import { citeDeadline } from '../law.ts';
 import { linkTo } from '../link.ts';
 import TellerNames from '../papers/TellerNames.vue';
 import TaskButton from '../today/TaskButton.vue';
@@ -50,7 +50,7 @@ const classOf = (index: number): string => (index === 0 && !line && next.value.s
   <NextFrame :heading="say(next.heading)" :when="when && say(when)" :is-wait="next.isWait">
     <p v-if="about" lang="zh-CN">{{ about }}</p>
     <p v-for="words in next.lines" :key="words.en">{{ say(words) }}</p>
-    <p v-if="line?.task.law" class="law">{{ say(citeLaw(line.task.law)) }}</p>
+    <p v-if="line?.task.law" class="law">{{ say(citeDeadline(line.task.law)) }}</p>
     <TellerNames v-if="isAboutTellers && mayOpen('staff', roles)" :community="progress.poll.community" :poll="progress.poll.id" />
     <slot />
     <template #buttons>
