@@ -285,11 +285,11 @@ impl Finding {
             Self::PetitionLimit { earliest, .. } => {
                 return Some([
                     format!(
-                        "想少晚几天：发布当天就把公告贴好，开始日期最早可以填{}。业主和街道都能看到比期限晚了多少天",
+                        "发布当天就把公告贴好的，开始日期最早可以填{}。业主和街道都能看到比期限晚了多少天",
                         say_day(*earliest)
                     ),
                     format!(
-                        "To be less late, hang the notice on the day of the announcement: voting can then begin on {earliest}. Owners and the subdistrict see how late it is"
+                        "If the notice hangs on the day of the announcement, voting can begin as early as {earliest}. Owners and the subdistrict see how late it is"
                     ),
                 ]);
             }

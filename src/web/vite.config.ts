@@ -51,5 +51,6 @@ export default defineConfig({
     exclude: ['test/browser/**'],
     // A machine with much else to do takes long over proofs. A test that hangs is still ended.
     testTimeout: 120_000,
+    hookTimeout: 120_000,
   },
 });

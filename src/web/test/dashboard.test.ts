@@ -4,6 +4,7 @@ import type { Schema } from '../src/base/asked.ts';
 import { buildingOf } from '../src/base/candidate.ts';
 import { service } from '../src/base/service.ts';
 import { day } from '../src/desk/calendar.ts';
+import { writePollPost } from '../src/desk/road/post.ts';
 import { findFilingDay, findPeriodStart, listDates, listPlanned, nameDay } from '../src/desk/road/dates.ts';
 import { findNextStep } from '../src/desk/road/next-step.ts';
 import type { Progress } from '../src/desk/road/progress.ts';
@@ -98,6 +99,11 @@ it('the calendar has the one day for the filing that its task has, and none with
 it('a tower whose roll names no building has no blank for a name, and its candidates no building', () => {
   expect([nameBuilding('').zh, nameStair({ building: '', stair: '' }).zh, nameStair({ building: '', stair: '2' }).en]).toEqual(['整栋楼', '整栋楼', 'stair 2']);
   expect(['本小区', '101室', '3栋'].map((building) => buildingOf({ building }))).toEqual(['', '101室', '3栋']);
+});
+
+it('a vote that never began has no post for the owners’ group', () => {
+  const postWith = (code: string) => writePollPost(at({ state: 'announced', next: { blockers: [{ code }] } as Schema<'NextStep'> }));
+  expect([postWith('too_early')?.lines.length, postWith('too_late')]).toEqual([1, undefined]);
 });
 
 it('a planned period is shaded from the day on which its notice hangs, and a vote that never began has no days', () => {

@@ -57,7 +57,10 @@ impl PetitionPlan {
             return task;
         }
         let leads_to_step = phase == Phase::Draft || matches!(task.step, Some(StepAction::OpenNomination | StepAction::Announce));
-        if leads_to_step && task.due.is_none_or(|due| self.step_day < due) {
+        if leads_to_step && self.today > self.limit {
+            // The petition's page counts the delay from the limit, and so must the task.
+            (task.due, task.law) = (Some(self.limit), None);
+        } else if leads_to_step && task.due.is_none_or(|due| self.step_day < due) {
             (task.due, task.law) = (Some(self.step_day), None);
         }
         task.details.push(self.describe_limit(phase));
@@ -75,13 +78,13 @@ impl PetitionPlan {
                 ),
             ];
         }
-        // A draft's tasks count their delay from this day.
+        // Until the limit, a draft's tasks count their delay from this day.
         let missed = days::fill_day(
             ["；逾期天数从最晚该动手的{}算起", "; the delay counts from {}, the last day to begin"],
             self.step_day,
             self.today,
         );
-        let [missed_zh, missed_en] = if phase == Phase::Draft { missed } else { Text::default() };
+        let [missed_zh, missed_en] = if phase == Phase::Draft && self.today <= self.limit { missed } else { Text::default() };
         [
             format!(
                 "已经赶不上业主联名的期限（{limit_zh}开始投票）{missed_zh}。现在办，留出贴公告的时间、遇周末和节假日顺延，预计{voting_zh}开始投票。"

@@ -90,7 +90,10 @@ pub(super) const FIND_CANDIDATES: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["动员业主报名当候选人", "Find candidates"],
-        hint: ["还没有合格的候选人", "Nobody has been accepted yet"],
+        hint: [
+            "还没有合格的候选人；过了报名期也还能报，直到公布候选人",
+            "Nobody is accepted yet. Late nominations count until the candidates are published",
+        ],
         button: ["看报名情况", "See the nominations"],
         screen: Screen::Poll("nominations"),
     },
@@ -226,7 +229,7 @@ pub(super) const CANCEL_LAPSED: Template = Template {
     kind: TaskKind::Errand(Errand::CancelLapsed),
     area: Area::Poll,
     roles: CHAIR,
-    stakes: Stakes::High,
+    stakes: Stakes::Vote,
     wording: Wording {
         title: ["取消没有开始投票的表决", "Cancel the vote that never began"],
         hint: [

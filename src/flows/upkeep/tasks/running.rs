@@ -81,7 +81,11 @@ const fn describe_phase(phase: Phase) -> [Text; 3] {
     match phase {
         Phase::Draft => undated(["准备中", "in preparation"], ["名册还没有公布", "The roll is not published yet"]),
         Phase::RollPublished => [["名册公示", "roll published"], ON_DISPLAY, PERIOD_OVER],
-        Phase::Nominating => [["报名中", "nominations"], ["报名到 {}", "Nominations until {}"], PERIOD_OVER],
+        Phase::Nominating => [
+            ["报名中", "nominations"],
+            ["报名到 {}", "Nominations until {}"],
+            ["公布候选人以前，还可以报名", "Open until the candidates are published"],
+        ],
         Phase::CandidatesPublished => [["候选人公示", "candidates published"], ON_DISPLAY, PERIOD_OVER],
         Phase::Announced => undated(["公告中", "announced"], ["{}开始投票", "The voting begins on {}"]),
         Phase::Open => [["投票中", "voting"], ["投票到 {}", "Voting until {}"], ["投票即将截止", "The voting is about to end"]],

@@ -14,7 +14,10 @@ pub(super) const INVITE_DIRECTOR: Template = Template {
     stakes: Stakes::Usual,
     wording: Wording {
         title: ["邀请主任{}加入工作台", "Invite the director, {}"],
-        hint: ["主任设好账号以后，才能完成交接", "The hand-over waits until the director has an account"],
+        hint: [
+            "主任设好账号才能交接；链接已经发了的，提醒主任打开就行",
+            "The hand-over waits for the director's account. If the link is sent, a reminder is enough",
+        ],
         button: ["邀请主任", "Invite"],
         screen: Screen::Estate("term"),
     },

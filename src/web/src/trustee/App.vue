@@ -26,7 +26,11 @@ import { STAGES, STEPS, T } from './words.ts';
 
 begin();
 const isAt = (...steps: Step[]): boolean => steps.includes(step.value);
-const stage = computed(() => STEPS[isAt('open') && isCounting.value ? 'check' : step.value][0]);
+const stage = computed(() => {
+  const isChecking = isAt('check') || (isAt('open') && isCounting.value);
+  // The record is checked again on each visit, which must not look like a second request to sign.
+  return STEPS[isChecking ? (me.value?.signature ? 'decrypt' : 'check') : step.value][0];
+});
 </script>
 
 <template>

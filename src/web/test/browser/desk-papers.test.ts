@@ -163,7 +163,8 @@ it('a registrar without a network makes the credentials, and the chair fixes the
   expect(await stage.chair.ok('GET', `${stage.path}/voters`)).toMatchObject({ made_by: 'authority', voters: OWNERS.length, waiting: 0 });
 
   await presses(page, '全部锁定');
-  await page.getByRole('dialog').getByRole('combobox').selectOption('3');
+  const extension = page.getByRole('dialog').getByRole('combobox');
+  await extension.selectOption({ label: await extension.locator('option', { hasText: '最多延长 3 天' }).innerText() });
   await page.getByRole('dialog').getByText('业主人数少').waitFor();
   expect(await axeViolations(page)).toEqual([]);
   await confirmWarnings(page);

@@ -14,7 +14,7 @@ import { linkTo } from '../link.ts';
 import { readServing } from '../people/staff.ts';
 import { tell } from '../told.ts';
 import { COLON } from '../words.ts';
-import { loadWork, rolesIn, usePlace } from '../work.ts';
+import { loadWork, rolesIn, tasksOf, usePlace } from '../work.ts';
 import { keepLinks } from './links.ts';
 import OpeningDialog from './OpeningDialog.vue';
 import PointsPart from './PointsPart.vue';
@@ -33,6 +33,7 @@ const place = usePlace();
 const leads = computed(() => rolesIn(place.community.value).includes('chair'));
 /** Before the voting everything can still be done; afterwards only slips are printed. */
 const before = computed(() => ['draft', 'roll_published', 'nominating', 'candidates_published', 'announced'].includes(asked.value?.poll.state ?? ''));
+const hasLapsed = computed(() => tasksOf(place.community.value)?.tasks.some((task) => task.kind === 'cancel_lapsed' && task.poll === poll) === true);
 const tellers = ask(async () => (await readServing(community, poll)).filter(({ role }) => role === 'teller'));
 const lacksTellers = computed(() => tellers.value !== undefined && tellers.value.length < 2);
 
@@ -71,6 +72,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
   <h1 class="unseen">{{ say(T.heading) }}</h1>
   <AskedPart v-slot="{ value }" :asked="asked">
     <p v-if="!before" class="panel">{{ say(T.past) }}</p>
+    <p v-else-if="hasLapsed" class="panel warn">{{ say(T.lapsed) }} <RouterLink :to="linkTo('', community, poll)">{{ say(T.road) }}</RouterLink></p>
     <p v-else-if="!value.poll.meeting" class="panel">{{ say(T.notYet) }}</p>
     <template v-else>
       <p v-if="!value.opening"
@@ -86,9 +88,9 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
         <RouterLink :to="linkTo('', community, poll)">{{ say(T.road) }}</RouterLink>
       </div>
     </template>
-    <p v-if="before && !leads" class="soft">{{ say(T.chairActs) }}</p>
+    <p v-if="before && !leads && !hasLapsed" class="soft">{{ say(T.chairActs) }}</p>
 
-    <ol ref="list" class="card steps">
+    <ol v-if="!hasLapsed" ref="list" class="card steps">
       <li
         v-for="({ name, standing }, index) in steps"
         :key="name"

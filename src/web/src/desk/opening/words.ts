@@ -55,6 +55,7 @@ export const T = {
   heading: said('受托人与开票准备', 'Trustees and slips'),
   begins: said('投票开始：', 'The voting begins: '),
   before: said('下面各步都要在那以前做完。', 'Everything below has to be done by then.'),
+  lapsed: said('投票的时间已经过了，这次表决只能取消，再重新发起。', 'The days of voting are over. This vote can only be cancelled and begun again.'),
   late: said('这个时间已经过了；做完下面各步，才能开始投票。', 'That time has passed. The voting can begin once everything below is done.'),
   notYet: said(
     '会议公告发布以后才能做完。受托人可以现在就指定，他们需要时间。',

@@ -50,10 +50,10 @@ const first = computed(() => tasks.value.find(({ task }) => isDue(task)));
 const further = computed(() => tasks.value.filter((line) => line !== first.value));
 const hasLapsed = computed(() => first.value?.task.kind === 'cancel_lapsed');
 const awaitsNotice = computed(() => first.value?.task.kind === 'post_cancellation');
-/** Without the one that the card above is about. */
+/** Without those that a task on this screen is about. */
 const blockers = computed(() => {
-  const shown = REMOVED_BLOCKERS[first.value?.task.kind ?? ''];
-  return hasLapsed.value ? [] : (asked.value?.road.next?.blockers.filter(({ code }) => code !== shown) ?? []);
+  const shown = tasks.value.map(({ task }) => REMOVED_BLOCKERS[task.kind]);
+  return hasLapsed.value ? [] : (asked.value?.road.next?.blockers.filter(({ code }) => !shown.includes(code)) ?? []);
 });
 /** The card of a task that is no part of the poll's road leaves the early step to the card of the blockers. */
 const earlyStep = computed(() => {

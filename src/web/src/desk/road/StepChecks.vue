@@ -9,7 +9,7 @@ import { listed } from '../words.ts';
 import { withShortDays } from './dates.ts';
 import './road.css';
 import type { Warning } from './warnings.ts';
-import { T } from './words.ts';
+import { T, warnOfPeriods } from './words.ts';
 
 const {
   warnings,
@@ -40,7 +40,7 @@ const others = computed(() => warnings.filter((one) => !against.includes(one)));
         <div><b>{{ say(withShortDays(words)) }}</b><p v-if="advice">{{ say(advice) }}</p></div>
       </li>
       <li v-if="refusal" class="found"><AppIcon :icon="TriangleAlert" /><b>{{ say(withShortDays(said(refusal, refusal))) }}</b></li>
-      <li v-if="shortened.length > 0" class="is-warn"><AppIcon :icon="TriangleAlert" />{{ say(T.shortensPeriods(listed(shortened))) }}</li>
+      <li v-if="shortened.length > 0" class="is-warn"><AppIcon :icon="TriangleAlert" />{{ say(warnOfPeriods(listed(shortened))) }}</li>
       <li v-if="reminder" class="is-warn"><AppIcon :icon="Info" />{{ say(reminder) }}</li>
       <li v-else-if="against.length === 0 && !refusal && !isRefused && shortened.length === 0" class="passed"
         ><AppIcon :icon="CircleCheck" />{{ say(T.nothingFound) }}</li

@@ -19,9 +19,10 @@ const NEWS: Readonly<Record<string, Said>> = {
 const KEEP_SLIP = said('自己家的通知单，不要拍照发到群里。', 'Never post a photo of your own slip.');
 
 /** `results` has a line for each item. There is no post while nothing new is public. */
-export function writePollPost({ poll, road: { state } }: Progress, results: readonly string[] = []): Post | undefined {
+export function writePollPost({ poll, road: { state, next } }: Progress, results: readonly string[] = []): Post | undefined {
   const news = NEWS[state];
-  if (!news) return undefined;
+  const hasLapsed = state === 'announced' && next?.blockers.some(({ code }) => code === 'too_late');
+  if (!news || hasLapsed) return undefined;
   const closes = closeOf(poll);
   const voting =
     (state === 'announced' || state === 'open') && poll.meeting && closes

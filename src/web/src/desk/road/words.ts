@@ -90,12 +90,6 @@ export const T = {
   chairOnly: said('这一步由负责人来做。', 'The chair takes this step.'),
   fixes: said('请注意', 'Please note'),
   why: said('为什么不等满？原因会公开。', 'why not wait until it ends? The reason is published.'),
-  // 最高人民法院关于审理建筑物区分所有权纠纷案件适用法律若干问题的解释, article 12.
-  shortensPeriods: (names: Said): Said =>
-    said(
-      `不合规定的有：${names.zh}。写明原因可以继续，但业主可以因为程序不对，请求法院撤销决定。`,
-      `Not as the rules ask: ${names.en}. With a reason you can go on, but owners can ask a court to set the decision aside for it.`,
-    ),
   noticeRefused: said('请先改好检查里指出的问题，这里才会显示公告。', 'The notice is shown once you have corrected what the check found.'),
   whyUnanswered: said(
     '还有异议没有答复，为什么现在公布？原因会公开。',
@@ -262,3 +256,10 @@ export const NEXT = {
   filed: said('这次表决已经办完', 'This vote is finished'),
   cancelled: said('这次表决已经取消', 'This vote was cancelled'),
 } satisfies Record<string, Said>;
+
+// 最高人民法院关于审理建筑物区分所有权纠纷案件适用法律若干问题的解释, article 12.
+export const warnOfPeriods = (names: Said): Said =>
+  said(
+    `不合规定的有：${names.zh}。写明原因可以继续，但业主可以因为程序不对，请求法院撤销决定。`,
+    `Not as the rules ask: ${names.en}. With a reason you can go on, but owners can ask a court to set the decision aside for it.`,
+  );

@@ -22,6 +22,7 @@ const outcomes = ask(async () => {
 const T = {
   resultNotFinal: said('结果还在公示，没有生效', 'Published, not yet final'),
   undecided: said('同意的不够，不能实施', 'Too few are in favour to carry it out'),
+  closedOn: said('投票截止于', 'voting ended '),
   resultFinal: said('结果已生效', 'Final'),
 };
 const EVIDENCE_LINKS = [
@@ -36,7 +37,7 @@ const EVIDENCE_LINKS = [
     <div class="card-head"><h2 lang="zh-CN">{{ poll.title }}</h2></div>
     <p class="small soft"
       >{{ say(poll.state === 'published' ? T.resultNotFinal : T.resultFinal)
-      }}<template v-if="poll.closes"> · {{ say(day(new Date(Date.parse(poll.closes) - 1).toISOString())) }}</template></p
+      }}<template v-if="poll.closes"> · {{ say(T.closedOn) }}{{ say(day(new Date(Date.parse(poll.closes) - 1).toISOString())) }}</template></p
     >
     <AskedPart v-slot="{ value }" :asked="outcomes">
       <a v-for="({ title, isUndecided, word, tone }, index) in value" :key="index" class="go small" :href="`/p/${poll.id}#/result`">

@@ -22,7 +22,7 @@ const W = {
   voidPeriods: said('取消以前的期限（已作废）', 'Periods before the cancellation (void)'),
   opens: said('开始', 'begins'),
   closes: said('截止', 'ends'),
-  periods: said('法定期限', 'Legal periods'),
+  periods: said('法律和表决规则定的期限', 'Periods set by law and by the rules'),
   none: said('还没有开始的期限。', 'No period has begun yet.'),
   began: said('开始', 'from'),
   last: said('最后一天', 'last day'),

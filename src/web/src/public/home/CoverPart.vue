@@ -46,6 +46,8 @@ const until = computed((): Said | undefined => {
     return said(`原定 ${from.zh} 开始，现在还没有开始`, `Planned for ${from.en}, but not begun yet`);
   if (poll.state === 'announced') return said(`${from.zh} 开始投票`, `The voting begins ${from.en}`);
   if (poll.state === 'open') return said(`${to.zh} 截止`, `Ends ${to.en}`);
+  if (poll.state === 'nominating' && Date.parse(ends.value) < now.value)
+    return said(`原定到 ${to.zh}；公布候选人以前还能报名`, `Planned until ${to.en}; open until the candidates are published`);
   return said(`到 ${to.zh}`, `until ${to.en}`);
 });
 const decidedBy = ({ zh, en }: Said): Said => said(`只由${zh}的业主表决`, `Only the owners of ${en} vote`);

@@ -12,16 +12,19 @@ import { STATES, W } from '../words.ts';
 
 const { poll } = defineProps<{ poll: Poll }>();
 
+/** A period begins later than its step if its notice was hung later. */
+const findStart = (name: string): string | undefined => poll.periods.find(({ period }) => period === name)?.began;
+
 /** When the poll came to a state, or will. */
 function dateOf(stop: Stop): Said | undefined {
   const times: Partial<Record<Stop, string | undefined>> = {
-    roll_published: poll.roll?.published_at,
-    candidates_published: poll.candidates?.published_at,
-    announced: poll.meeting?.announced_at,
+    roll_published: findStart('roll') ?? poll.roll?.published_at,
+    candidates_published: findStart('candidates') ?? poll.candidates?.published_at,
+    announced: findStart('notice') ?? poll.meeting?.announced_at,
     open: poll.meeting?.opens,
     // The first moment that is too late: the day before, where it is midnight.
     closed: poll.meeting && new Date(Date.parse(poll.meeting.closes) - 1).toISOString(),
-    published: poll.periods.find((own) => own.period === 'result_comment')?.began,
+    published: findStart('result_comment'),
   };
   const time = times[stop];
   return time === undefined ? undefined : day(time);

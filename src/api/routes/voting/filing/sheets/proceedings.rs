@@ -27,7 +27,8 @@ pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<
     report.add_heading("一、经过");
     if let Some((meeting, ends)) = poll.course.announced().zip(poll.course.ends()) {
         let [opens, ends] = [meeting.opens, ends].map(|at| source.format_time(at));
-        report.add_text(format!("会议公告写明 {opens} 开始投票；投票到 {ends} 为止。下表是实际的时间。"));
+        report
+            .add_text(format!("会议公告写明 {opens} 开始投票；投票到 {ends} 为止。下表是各步办理的时间；公示期从公告贴好算起。"));
     }
     let steps = polls::list_steps(ctx, poll, -1, i64::MAX)?;
     let has_reasons = steps.iter().any(|step| step.reason.is_some() || step.override_reason.is_some());
