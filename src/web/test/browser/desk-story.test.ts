@@ -196,9 +196,12 @@ async function reviewNominations(page: Page, count: number): Promise<void> {
     const [seen, accept] = [page.getByRole('button', { name: '我看过本人和证件，姓名一致' }), page.getByRole('button', { name: '符合，通过', exact: true })];
     await accept.or(seen).waitFor();
     const name = await page.locator('main h1 > span').first().innerText();
+    const number = await page.locator('main h1 + p').first().innerText();
     if ((await seen.count()) > 0) await seen.click();
     await accept.click();
     await page.getByText(`${name}：您的意见已经记下`).waitFor();
+    // After a namesake, that line is there already, and so is the button of the nomination that is just being left.
+    if (left > 1) await page.getByText(number, { exact: true }).waitFor({ state: 'detached' });
   }
   await page
     .getByText(/等另一位同事审查|结论：审查通过/)

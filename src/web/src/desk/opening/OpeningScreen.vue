@@ -167,7 +167,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
         </template>
       </li>
     </ol>
-    <p v-if="lacksTellers && ['announced', 'open'].includes(value.poll.state)" class="panel warn"
+    <p v-if="lacksTellers && !hasLapsed && ['announced', 'open'].includes(value.poll.state)" class="panel warn"
       >{{ say(T.fewTellers) }} <RouterLink :to="linkTo('staff', community, poll)">{{ say(T.toTellers) }}</RouterLink></p
     >
 
