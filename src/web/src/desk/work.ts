@@ -17,6 +17,10 @@ const taskLists = shallowRef<Readonly<Record<string, { readonly list?: Schema<'E
 export const tasksOf = (estate: Schema<'CommunityWork'> | undefined): Schema<'EstateTasks'> | undefined => estate && taskLists.value[estate.community]?.list;
 export const problemOf = (estate: Schema<'CommunityWork'> | undefined): Refused | undefined => estate && taskLists.value[estate.community]?.problem;
 
+/** Whether a poll's days of voting have passed without its opening. */
+export const hasLapsedIn = (estate: Schema<'CommunityWork'> | undefined, poll: string): boolean =>
+  tasksOf(estate)?.tasks.some((task) => task.kind === 'cancel_lapsed' && task.poll === poll) ?? false;
+
 /** Whether a task waits for the reader, and so counts in a badge. */
 export const isDue = ({ mine, urgency }: Task): boolean => mine && urgency !== 'optional';
 

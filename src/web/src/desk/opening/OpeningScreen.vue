@@ -14,7 +14,7 @@ import { linkTo } from '../link.ts';
 import { readServing } from '../people/staff.ts';
 import { tell } from '../told.ts';
 import { COLON } from '../words.ts';
-import { loadWork, rolesIn, tasksOf, usePlace } from '../work.ts';
+import { hasLapsedIn, loadWork, rolesIn, usePlace } from '../work.ts';
 import { keepLinks } from './links.ts';
 import OpeningDialog from './OpeningDialog.vue';
 import PointsPart from './PointsPart.vue';
@@ -33,7 +33,7 @@ const place = usePlace();
 const leads = computed(() => rolesIn(place.community.value).includes('chair'));
 /** Before the voting everything can still be done; afterwards only slips are printed. */
 const before = computed(() => ['draft', 'roll_published', 'nominating', 'candidates_published', 'announced'].includes(asked.value?.poll.state ?? ''));
-const hasLapsed = computed(() => tasksOf(place.community.value)?.tasks.some((task) => task.kind === 'cancel_lapsed' && task.poll === poll) === true);
+const hasLapsed = computed(() => hasLapsedIn(place.community.value, poll));
 const tellers = ask(async () => (await readServing(community, poll)).filter(({ role }) => role === 'teller'));
 const lacksTellers = computed(() => tellers.value !== undefined && tellers.value.length < 2);
 

@@ -7,24 +7,21 @@ import { say } from '../../base/lang.ts';
 import { day } from '../../base/figures.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import type { Poll } from '../poll.ts';
-import { reached, stopsOf, type Stop } from '../states.ts';
+import { period, reached, stopsOf, type Stop } from '../states.ts';
 import { STATES, W } from '../words.ts';
 
 const { poll } = defineProps<{ poll: Poll }>();
 
-/** A period begins later than its step if its notice was hung later. */
-const findStart = (name: string): string | undefined => poll.periods.find(({ period }) => period === name)?.began;
-
-/** When the poll came to a state, or will. */
+/** When the poll came to a state, or will. A period begins later than its step if its notice was hung later. */
 function dateOf(stop: Stop): Said | undefined {
   const times: Partial<Record<Stop, string | undefined>> = {
-    roll_published: findStart('roll') ?? poll.roll?.published_at,
-    candidates_published: findStart('candidates') ?? poll.candidates?.published_at,
-    announced: findStart('notice') ?? poll.meeting?.announced_at,
+    roll_published: period(poll, 'roll')?.began ?? poll.roll?.published_at,
+    candidates_published: period(poll, 'candidates')?.began ?? poll.candidates?.published_at,
+    announced: period(poll, 'notice')?.began ?? poll.meeting?.announced_at,
     open: poll.meeting?.opens,
     // The first moment that is too late: the day before, where it is midnight.
     closed: poll.meeting && new Date(Date.parse(poll.meeting.closes) - 1).toISOString(),
-    published: findStart('result_comment'),
+    published: period(poll, 'result_comment')?.began,
   };
   const time = times[stop];
   return time === undefined ? undefined : day(time);
