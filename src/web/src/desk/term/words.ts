@@ -56,8 +56,8 @@ export const T = {
   ),
   editMember: said('更正', 'Correct'),
   editHint: said(
-    '姓名要和名册上的一样。改了姓名会重新公告名单；改成另一个人的，组长和街道/社区两方都同意才生效。',
-    'The name has to be the roll’s. A new name is posted with the list of members; another person’s needs both the chair and a supervisor.',
+    '姓名要和名册上的一样。改了姓名会重新公告名单；改成另一个人的，本小区有街道/社区的账号时，要组长和他们都同意才生效。',
+    'The name has to be the roll’s. A new name is posted with the list of members; another person’s needs both the chair and a supervisor, if the estate has one.',
   ),
   building: said('楼栋', 'Building'),
   stair: said('单元', 'Stair'),
