@@ -20,8 +20,8 @@ export const T = {
 
   back: said('全部公告', 'All notices'),
   checkGroup: said(
-    '组长和成员的姓名是按系统里的账号填的，不一定是筹备组真正的名单。请核对，不对的、漏掉的，在定稿前改过来。',
-    'The names of chair and members come from the accounts here and may not be those of the real group. Check and correct them before it is final.',
+    '请对照筹备组真正的名单，核对组长和成员的姓名。不对的、漏掉的，在定稿前改过来。',
+    'Compare the names of chair and members with those of the real group. Correct wrong and missing ones before it is final.',
   ),
   filled: said('都填好了，请把公告读一遍', 'Everything is filled in; please read the notice'),
   fillFirst: said('请先填这几项', 'Fill these in first'),
