@@ -268,7 +268,7 @@ async function openVoting({ story, stage, chair }: Election): Promise<Voting> {
     await presses(chair, '锁定名册');
     await presses(chair, '全部锁定');
     const dialog = chair.getByRole('dialog');
-    const tick = dialog.getByLabel(/条提醒，仍要继续/);
+    const tick = dialog.getByLabel(/的提醒，仍要继续/);
     await tick.or(dialog.locator('[type=submit]:enabled')).first().waitFor();
     // The desk proposes three trustees, and may warn of this one.
     expect((await dialog.locator('.checks .found b').allInnerTexts()).filter((text) => !text.includes('受托人'))).toEqual([]);

@@ -75,7 +75,7 @@ export async function openTab(page: Page, tab: string): Promise<void> {
 export async function confirmWarnings(page: Page): Promise<void> {
   const dialog = page.getByRole('dialog');
   await dialog.locator('.checks').waitFor();
-  if ((await dialog.locator('.checks .found').count()) > 0) await dialog.getByLabel(/条提醒，仍要继续/).check();
+  if ((await dialog.locator('.checks .found').count()) > 0) await dialog.getByLabel(/的提醒，仍要继续/).check();
 }
 
 /** Holds a screen to WCAG and to the window's width, on a phone and on a laptop. */

@@ -4,7 +4,7 @@ import { computed, ref, watch } from 'vue';
 import { say } from '../../base/lang.ts';
 import './road.css';
 import type { Warning } from './warnings.ts';
-import { readWarnings } from './words.ts';
+import { T } from './words.ts';
 
 const { against } = defineProps<{ against: readonly Warning[] }>();
 const emit = defineEmits<{ /** Whether nothing is left to confirm. */ settled: [boolean] }>();
@@ -18,7 +18,5 @@ watch(isSettled, (value) => emit('settled', value), { immediate: true });
 </script>
 
 <template>
-  <label v-if="against.length > 0" class="choice warnings-tick"
-    ><input v-model="isTicked" type="checkbox" @change.stop />{{ say(readWarnings(against.length)) }}</label
-  >
+  <label v-if="against.length > 0" class="choice warnings-tick"><input v-model="isTicked" type="checkbox" @change.stop />{{ say(T.readWarnings) }}</label>
 </template>

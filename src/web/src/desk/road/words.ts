@@ -152,13 +152,12 @@ export const T = {
   noticeDays: said('公告期', 'Notice'),
   voting: said('投票', 'Voting'),
   checks: said('做这一步以前的检查', 'Checked before this step'),
+  readWarnings: said('我看过上面的提醒，仍要继续', 'I have read the warnings above and want to go on'),
   nothingFound: said('没有发现影响这一步的问题', 'Nothing speaks against this step'),
   notNow: said('（不影响这一步）', ' (does not affect this step)'),
   noDates: said('公布业主名册以后，这里会有日期。', 'There will be dates once the roll is published.'),
 } satisfies Record<string, Said>;
 
-export const readWarnings = (count: number): Said =>
-  said(`我看过上面 ${count} 条提醒，仍要继续`, `I have read the ${count === 1 ? 'warning' : `${count} warnings`} and want to go on`);
 /** For a day that is only proposed. */
 export const aboutDay = ({ zh, en }: Said): Said => said(`约${zh}`, `c. ${en}`);
 export const votingEnds = (time: Said): Said => said(`投票 ${time.zh} 截止`, `The voting ends ${time.en}`);
