@@ -13,6 +13,7 @@ import { dayNamed, moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import NoticeText from '../parts/NoticeText.vue';
+import { quiet, told } from '../told.ts';
 import { readWhole } from '../whole.ts';
 import { loadWork } from '../work.ts';
 import BatchDialog from './BatchDialog.vue';
@@ -61,6 +62,8 @@ async function recorded(): Promise<void> {
   await asked.again();
   emit('changed');
   if (!isPosted.value) return;
+  // That line asks to print and hang it.
+  if (told.value?.words === T.frozenNow) quiet();
   window.scrollTo(0, 0);
   void loadWork();
 }
