@@ -8,6 +8,7 @@ import { writePollPost } from '../src/desk/road/post.ts';
 import { findFilingDay, findPeriodStart, listDates, listPlanned, nameDay } from '../src/desk/road/dates.ts';
 import { findNextStep } from '../src/desk/road/next-step.ts';
 import type { Progress } from '../src/desk/road/progress.ts';
+import { findRemovedBlocker } from '../src/desk/road/remedies.ts';
 import { toLine } from '../src/desk/today/task-line.ts';
 import { forecastTotals, listDays } from '../src/desk/voting/days.ts';
 import { listLevels } from '../src/desk/voting/heat.ts';
@@ -99,6 +100,12 @@ it('the calendar has the one day for the filing that its task has, and none with
 it('a tower whose roll names no building has no blank for a name, and its candidates no building', () => {
   expect([nameBuilding('').zh, nameStair({ building: '', stair: '' }).zh, nameStair({ building: '', stair: '2' }).en]).toEqual(['整栋楼', '整栋楼', 'stair 2']);
   expect(['本小区', '101室', '3栋'].map((building) => buildingOf({ building }))).toEqual(['', '101室', '3栋']);
+});
+
+it('only the task for the notice that the step awaits takes the place of its blocker', () => {
+  const find = (kind: string, subject: string) => findRemovedBlocker(createTask(kind, { subject }), 'announced');
+  expect([find('write_notice', 'meeting'), find('post_notice', 'meeting')]).toEqual(['notice_not_posted', 'notice_not_posted']);
+  expect([find('post_notice', 'roll'), find('lock_voters', '')]).toEqual([undefined, 'voters_not_frozen']);
 });
 
 it('a vote that never began has no post for the owners’ group', () => {

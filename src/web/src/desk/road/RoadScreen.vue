@@ -32,7 +32,7 @@ import { findNextStep } from './next-step.ts';
 import NextCard from './NextCard.vue';
 import { writePollPost } from './post.ts';
 import { readProgress } from './progress.ts';
-import { REMEDIES, REMOVED_BLOCKERS } from './remedies.ts';
+import { findRemovedBlocker, REMEDIES } from './remedies.ts';
 import ReturnDialog from './ReturnDialog.vue';
 import RoadStrip from './RoadStrip.vue';
 import StepButton from './StepButton.vue';
@@ -52,8 +52,10 @@ const hasLapsed = computed(() => first.value?.task.kind === 'cancel_lapsed');
 const awaitsNotice = computed(() => first.value?.task.kind === 'post_cancellation');
 /** Without those that a task on this screen is about. */
 const blockers = computed(() => {
-  const shown = tasks.value.map(({ task }) => REMOVED_BLOCKERS[task.kind]);
-  return hasLapsed.value ? [] : (asked.value?.road.next?.blockers.filter(({ code }) => !shown.includes(code)) ?? []);
+  const road = asked.value?.road;
+  if (!road?.next || hasLapsed.value) return [];
+  const shown = tasks.value.map(({ task }) => findRemovedBlocker(task, road.state));
+  return road.next.blockers.filter(({ code }) => !shown.includes(code));
 });
 /** The card of a task that is no part of the poll's road leaves the early step to the card of the blockers. */
 const earlyStep = computed(() => {

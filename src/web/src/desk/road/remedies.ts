@@ -1,4 +1,6 @@
+import type { Phase } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
+import type { Task } from '../work.ts';
 
 interface Remedy {
   readonly of: 'community' | 'poll';
@@ -41,10 +43,24 @@ export const REMEDIES: Readonly<Record<string, Remedy>> = {
 };
 
 /** The blocker that a task of the preparation removes, by the task's kind. */
-export const REMOVED_BLOCKERS: Readonly<Record<string, string>> = {
+const REMOVED_BLOCKERS: Readonly<Record<string, string>> = {
   name_trustees: 'trustees_missing',
   make_keys: 'trustees_missing',
   lock_voters: 'voters_not_frozen',
   make_credentials: 'points_missing',
   lock_opening: 'no_opening',
 };
+
+/** The kind of notice that has to hang before a poll leaves each state. */
+const AWAITED_NOTICES: Partial<Record<Phase, string>> = {
+  roll_published: 'roll',
+  candidates_published: 'candidates',
+  announced: 'meeting',
+  published: 'result',
+};
+
+/** The code of the blocker that a task removes, in a poll with this state. */
+export function findRemovedBlocker({ kind, subject }: Task, state: Phase): string | undefined {
+  const isAboutNotice = kind === 'write_notice' || kind === 'post_notice';
+  return isAboutNotice && subject === AWAITED_NOTICES[state] ? 'notice_not_posted' : REMOVED_BLOCKERS[kind];
+}
