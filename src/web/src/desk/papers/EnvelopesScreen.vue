@@ -43,7 +43,8 @@ watch([input, handing, envelope, box], () => input.value?.focus({ preventScroll:
 watch(
   () => asked.value?.own.state,
   (state, before) => {
-    handing.value ||= state === 'announced';
+    // No envelope can come back before a paper is allotted.
+    handing.value ||= state === 'announced' || (state === 'open' && asked.value?.papers.balance.issued === 0);
     if (state === 'closed' && before) void boxes.again();
   },
 );
@@ -67,6 +68,9 @@ function record(): void {
     <p v-if="!['announced', 'open', 'closed'].includes(own.state)" class="empty">{{ say(T.deskWhen) }}</p>
     <form v-else class="card" @submit.prevent="record">
       <OfflineForm v-if="own.state === 'closed'" v-bind="params.path" ended />
+      <p v-else-if="papers.balance.issued === 0" class="panel">
+        {{ say(T.nonePrinted) }} <RouterLink :to="linkTo('papers', community, poll)">{{ say(T.print) }}</RouterLink>
+      </p>
       <p v-if="own.state === 'open'"
         >{{ say(papers.balance.issued > 0 && boxes.value?.emptied_afterwards === false ? T.recordBefore : SEALS.sealBefore)
         }}<strong>{{ say(deadline(closeOf(own) ?? '')) }}</strong></p

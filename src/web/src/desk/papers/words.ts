@@ -83,6 +83,7 @@ export const T = {
   desk: said('收票台', 'Envelope desk'),
   deskWhen: said('从发布会议公告到开始计票，在这里登记纸质选票。', 'Paper ballots are recorded here from the announcement until the count begins.'),
   recordBefore: said('票箱里的信封，也要在截止以前登记：', 'Envelopes in the boxes have to be recorded before the end, too: '),
+  nonePrinted: said('还没有给哪一户印过纸质选票。要发纸质选票，请先去：', 'No paper is printed for a flat yet. To hand one out, first go to:'),
   job: said('现在登记', 'Record'),
   taking: said('收回的信封', 'envelopes that came back'),
   handing: said('交给业主的票', 'papers handed to owners'),
