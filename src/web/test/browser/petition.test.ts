@@ -315,7 +315,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   // Its texts can be found again later.
   for (const [tab, name] of [
     ['以往的表决', '查看或重新开始'],
-    ['联名', '用上次的内容重新发起'],
+    ['联名', '重新发起第一步：看上次的表决'],
   ] as const) {
     await goTo(chair, '小区事务', tab);
     await chair.getByRole('link', { name }).click();

@@ -57,7 +57,7 @@ function callAssembly(petition: Petition): void {
         <template v-if="!may_read_names && isInGroup(place.community.value)">
           <RouterLink v-if="findPoll(petition)" class="button" :to="linkTo('', community, findPoll(petition))">{{ say(T.toPoll) }}</RouterLink>
           <RouterLink v-else-if="petition.cancelled_poll" class="button" :class="{ main: index === 0 }" :to="linkTo('', community, petition.cancelled_poll)">{{
-            say(T.beginAgain)
+            say(T.toCancelled)
           }}</RouterLink>
           <button v-else-if="petition.kind === 'meeting'" type="button" class="button" :class="{ main: index === 0 }" @click="callAssembly(petition)">{{
             say(T.callAssembly)

@@ -30,7 +30,7 @@ export const T = {
   handedIn: said('递交', 'handed in'),
   newPoll: said('新建表决', 'New poll'),
   callAssembly: said('按这份联名新建表决', 'Begin a poll on this petition'),
-  beginAgain: said('用上次的内容重新发起', 'Begin again with the earlier texts'),
+  toCancelled: said('重新发起第一步：看上次的表决', 'To begin again, first see the cancelled vote'),
   toPoll: said('已经新建了表决，看进度', 'See the poll that answers it'),
   extraordinaryAssembly: said('临时会议', 'Extraordinary assembly'),
   toRecall: said('到“业委会”发起罢免表决', 'Begin the recall under “Committee”'),
