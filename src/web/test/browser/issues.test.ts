@@ -101,6 +101,7 @@ itOnBothEngines('a leak is raised and answered', async (program) => {
   await chair.page.getByRole('button', { name: '看全文，受理' }).click();
   await dialog.getByText(phone).waitFor();
   await dialog.getByRole('img', { name: '照片 1' }).waitFor();
+  expect(await inSight(dialog.getByLabel('进展或答复'))).toBe(1);
   await dialog.getByLabel('提的是什么').fill(`${name}家屋顶漏水`);
   await dialog.getByLabel('物业', { exact: true }).check();
   await dialog.getByText('物业还没有账号，看不到这个问题').waitFor();

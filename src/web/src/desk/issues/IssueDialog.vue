@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Shows an issue's private text, and the form for its public summary and reply. Opening it writes an audit entry. */
-import { computed, shallowRef, useTemplateRef, type ComponentPublicInstance } from 'vue';
+import { computed, shallowRef, useId, useTemplateRef, type ComponentPublicInstance } from 'vue';
 import { said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
 import { ask, type Schema } from '../../base/asked.ts';
@@ -128,6 +128,8 @@ const publish = (): Promise<void> =>
     emit('done', issue);
   });
 
+/** The buttons stand below both columns, outside the form. */
+const formId = useId();
 const replyField = useTemplateRef<ComponentPublicInstance>('replyField');
 function quoteResolution(resolution: string): void {
   if (!fields.text.includes(resolution)) fields.text = `${fields.text}\n${resolution}`.trim();
@@ -138,90 +140,94 @@ function quoteResolution(resolution: string): void {
 </script>
 
 <template>
-  <DialogFrame :heading="say(formatIssueNumber(issue.number))" :hint="currentIssue.summary" @close="close">
-    <AskedPart v-slot="{ value }" :asked="details">
-      <template v-if="value">
-        <StatementPart :statement="value" :at="issue.at" />
-        <IssuePhoto
-          v-for="(id, index) in value.photos"
-          :key="id"
-          :path="`/api/v1/communities/${community}/issues/${issue.number}/photos/${id}`"
-          :name="`${say(PUBLIC.photo)} ${index + 1}`"
+  <DialogFrame :heading="say(formatIssueNumber(issue.number))" :hint="currentIssue.summary" :wide="canHandle" @close="close">
+    <div :class="{ 'issue-columns': canHandle }">
+      <div>
+        <AskedPart v-slot="{ value }" :asked="details">
+          <template v-if="value">
+            <StatementPart :statement="value" :at="issue.at" />
+            <IssuePhoto
+              v-for="(id, index) in value.photos"
+              :key="id"
+              :path="`/api/v1/communities/${community}/issues/${issue.number}/photos/${id}`"
+              :name="`${say(PUBLIC.photo)} ${index + 1}`"
+            />
+            <p class="hint">{{ describeSharedDetails(value) }}</p>
+          </template>
+        </AskedPart>
+        <template v-if="currentIssue.replies.length > 0">
+          <h3>{{ say(PUBLIC.progress) }}</h3>
+          <ol class="list">
+            <li v-for="(reply, index) in currentIssue.replies" :key="index">
+              <div class="grow">
+                <strong>{{ say(formatReplyAuthor(reply)) }}</strong> <small>{{ say(day(reply.at)) }}</small>
+                <div v-if="reply.text" class="text" lang="zh-CN">{{ reply.text }}</div>
+                <TakenDownNote v-if="reply.taken_down" :mark="reply.taken_down" />
+                <p v-else-if="!reply.text">{{ say(PUBLIC.takenDown) }}</p>
+              </div>
+              <TakeDownButton
+                v-if="(reply.text || reply.taken_down) && !isCompany"
+                :id="String(issue.number)"
+                subject="issue"
+                :number="index + 1"
+                :name="reply.text"
+                :mark="reply.taken_down"
+                @done="reloadIssue"
+              />
+            </li>
+          </ol>
+        </template>
+        <IssueFollowUps
+          v-if="!isCompany && currentIssue.state !== 'new'"
+          :community="community"
+          :issue="currentIssue"
+          :can-create="isChairOrMember"
+          @quote="quoteResolution"
         />
-        <p class="hint">{{ describeSharedDetails(value) }}</p>
-      </template>
-    </AskedPart>
-    <template v-if="currentIssue.replies.length > 0">
-      <h3>{{ say(PUBLIC.progress) }}</h3>
-      <ol class="list">
-        <li v-for="(reply, index) in currentIssue.replies" :key="index">
-          <div class="grow">
-            <strong>{{ say(formatReplyAuthor(reply)) }}</strong> <small>{{ say(day(reply.at)) }}</small>
-            <div v-if="reply.text" class="text" lang="zh-CN">{{ reply.text }}</div>
-            <TakenDownNote v-if="reply.taken_down" :mark="reply.taken_down" />
-            <p v-else-if="!reply.text">{{ say(PUBLIC.takenDown) }}</p>
-          </div>
-          <TakeDownButton
-            v-if="(reply.text || reply.taken_down) && !isCompany"
-            :id="String(issue.number)"
-            subject="issue"
-            :number="index + 1"
-            :name="reply.text"
-            :mark="reply.taken_down"
-            @done="reloadIssue"
-          />
-        </li>
-      </ol>
-    </template>
-    <IssueFollowUps
-      v-if="!isCompany && currentIssue.state !== 'new'"
-      :community="community"
-      :issue="currentIssue"
-      :can-create="isChairOrMember"
-      @quote="quoteResolution"
-    />
-    <form v-if="canHandle" class="issue-form" novalidate @submit.prevent="publish">
-      <template v-if="!isCompany">
-        <TextField v-model="fields.summary" :label="say(OBJECTION.summary)" :hint="say(T.summaryHint)" :most="200" :wrong="wrong['summary']" />
-        <ChoiceField v-model="fields.party" class="inline" :label="say(PUBLIC.responsibleParty)" :choices="parties" :wrong="wrong['party']" />
-        <PartyWarning v-if="!fields.closes" :community="community" :party="fields.party" />
-        <div class="field" :class="{ wrong: wrong['due'] }">
-          <label for="issue-due">{{ say(PUBLIC.answerDue) }}</label>
-          <input id="issue-due" v-model="fields.due" type="date" :aria-invalid="wrong['due'] ? true : undefined" />
-          <p v-if="fields.due !== (currentIssue.first_due ?? currentIssue.due)" class="hint">{{ say(T.firstDueStays) }}</p>
-          <p v-if="details.value?.disclosure_due" class="hint">{{ describeDisclosure(details.value.disclosure_due) }}</p>
-          <p v-if="wrong['due']" class="complaint">✗ {{ wrong['due'] }}</p>
-        </div>
-      </template>
-      <TextField
-        ref="replyField"
-        v-model="fields.text"
-        :label="say(T.reply)"
-        :hint="say(T.replyHint)"
-        :lines="3"
-        :most="2000"
-        optional
-        :wrong="wrong['text']"
-      />
-      <ChoiceField
-        v-if="!isCompany && fields.text"
-        v-model="fields.speaker"
-        class="inline"
-        :label="say(T.replyAuthor)"
-        :hint="say(T.relayHint)"
-        :choices="parties"
-      />
-      <label v-if="!issue.withdrawn_at" class="tick"
-        ><input v-model="fields.closes" type="checkbox" />{{ say(issue.list ? T.markResolved : T.closeIssue) }}</label
-      >
-      <FormProblem :problem="problem" />
-      <p class="hint">{{ say(T.publishedAtOnce) }} {{ say(isToldBySms('issue') ? T.raiserIsTold : T.raiserIsNotTold) }}</p>
-      <div class="actions">
-        <button type="submit" class="button main" :disabled="sending || !details.value">{{
-          say(currentIssue.state === 'new' ? T.takeUpAndPublish : T.saveAndPublish)
-        }}</button>
-        <button type="button" class="button" @click="close">{{ say(W.cancel) }}</button>
       </div>
-    </form>
+      <form v-if="canHandle" :id="formId" class="issue-form" novalidate @submit.prevent="publish">
+        <template v-if="!isCompany">
+          <TextField v-model="fields.summary" :label="say(OBJECTION.summary)" :hint="say(T.summaryHint)" :most="200" :wrong="wrong['summary']" />
+          <ChoiceField v-model="fields.party" class="inline" :label="say(PUBLIC.responsibleParty)" :choices="parties" :wrong="wrong['party']" />
+          <PartyWarning v-if="!fields.closes" :community="community" :party="fields.party" />
+          <div class="field" :class="{ wrong: wrong['due'] }">
+            <label for="issue-due">{{ say(PUBLIC.answerDue) }}</label>
+            <input id="issue-due" v-model="fields.due" type="date" :aria-invalid="wrong['due'] ? true : undefined" />
+            <p v-if="fields.due !== (currentIssue.first_due ?? currentIssue.due)" class="hint">{{ say(T.firstDueStays) }}</p>
+            <p v-if="details.value?.disclosure_due" class="hint">{{ describeDisclosure(details.value.disclosure_due) }}</p>
+            <p v-if="wrong['due']" class="complaint">✗ {{ wrong['due'] }}</p>
+          </div>
+        </template>
+        <TextField
+          ref="replyField"
+          v-model="fields.text"
+          :label="say(T.reply)"
+          :hint="say(T.replyHint)"
+          :lines="3"
+          :most="2000"
+          optional
+          :wrong="wrong['text']"
+        />
+        <ChoiceField
+          v-if="!isCompany && fields.text"
+          v-model="fields.speaker"
+          class="inline"
+          :label="say(T.replyAuthor)"
+          :hint="say(T.relayHint)"
+          :choices="parties"
+        />
+        <label v-if="!issue.withdrawn_at" class="tick"
+          ><input v-model="fields.closes" type="checkbox" />{{ say(issue.list ? T.markResolved : T.closeIssue) }}</label
+        >
+        <FormProblem :problem="problem" />
+        <p class="hint">{{ say(T.publishedAtOnce) }} {{ say(isToldBySms('issue') ? T.raiserIsTold : T.raiserIsNotTold) }}</p>
+      </form>
+    </div>
+    <div v-if="canHandle" class="actions">
+      <button type="submit" :form="formId" class="button main" :disabled="sending || !details.value">{{
+        say(currentIssue.state === 'new' ? T.takeUpAndPublish : T.saveAndPublish)
+      }}</button>
+      <button type="button" class="button" @click="close">{{ say(W.cancel) }}</button>
+    </div>
   </DialogFrame>
 </template>
