@@ -135,8 +135,11 @@ it('a key counts when its file was loaded once', async () => {
   expect(await inSight(wang.page.getByRole('button', { name: '我答应' }))).toBe(1);
   await wang.saveNewKey();
   await wang.inspect('trustee-keep');
+  const toPaper = wang.page.locator('summary', { hasText: '用备份纸' });
+  expect(await toPaper.count()).toBe(0);
   await wang.press('打印备份纸');
   expect(await wang.countSheets('trustee-paper')).toBe(1);
+  expect(await toPaper.count()).toBe(1);
   expect(readCodes((await wang.page.locator('.paper code').allTextContents()).join())).toEqual(new Uint8Array(readFileSync(wang.key)));
   expect(await fetchMessages()).toBe(0);
 

@@ -15,6 +15,7 @@ import PaperCopy from './PaperCopy.vue';
 
 const { file } = defineProps<{ file: Uint8Array }>();
 const saved = ref<Said>();
+const hasPaper = ref(false);
 
 function save(): void {
   const name = keyFileName('first');
@@ -34,10 +35,10 @@ const discard = (): Promise<void> => runTask(() => (state.fresh = state.chosen =
     <p role="status">{{ say(saved) }}</p>
     <h3>{{ say(T.keep2) }}</h3>
     <p>{{ say(T.paperWhy) }}</p>
-    <PaperCopy :file="file" />
+    <PaperCopy :file="file" @shown="hasPaper = true" />
     <h3>{{ say(T.keep3) }}</h3>
     <p>{{ say(T.tryWhy) }}</p>
-    <KeyOpener />
+    <KeyOpener :lacks-paper="!hasPaper" />
     <button type="button" class="quiet" @click="discard">{{ say(T.anew) }}</button>
   </template>
 </template>

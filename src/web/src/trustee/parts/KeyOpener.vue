@@ -16,6 +16,7 @@ import { readPhoto } from '../photo.ts';
 import { state } from '../state.ts';
 import { T } from '../words.ts';
 
+defineProps<{ /** Whether the key is new and was not printed yet. */ lacksPaper?: boolean }>();
 const scanned = ref('');
 const missing = ref<Said>();
 
@@ -37,7 +38,7 @@ const read = (photos: readonly File[]): Promise<void> =>
   <template v-else>
     <p>{{ say(T.where) }}</p>
     <FilePick :label="T.choose" main @files="takeFiles" />
-    <FoldPart v-if="!state.fresh" :title="say(T.lost)" :icon="QrCode">
+    <FoldPart v-if="!lacksPaper" :title="say(T.lost)" :icon="QrCode">
       <p>{{ say(T.lostHow) }}</p>
       <FilePick :label="T.photos" @files="read" />
       <p v-if="missing" class="note warn" role="status"><AppIcon :icon="TriangleAlert" />{{ say(missing) }}</p>

@@ -13,8 +13,13 @@ import { board, me } from '../state.ts';
 import { T } from '../words.ts';
 
 const { file } = defineProps<{ file: Uint8Array }>();
+const emit = defineEmits<{ shown: [] }>();
 const codes = computed(() => writeCodes(file));
 const shown = ref(false);
+function show(): void {
+  shown.value = true;
+  emit('shown');
+}
 
 const NOTE = said('请用自己的打印机。印好以后，把口令手写在最下面。', 'Use a printer of your own. Then write the passphrase at the bottom by hand.');
 const TITLE = said('开票钥匙备份纸：请收好，不给任何人', 'Paper copy of a trustee’s key: keep it safe');
@@ -27,7 +32,7 @@ const nameOf = (at: number): Said => said(`第 ${at + 1} 个码，共 ${codes.va
 </script>
 
 <template>
-  <button v-if="codes.length > 0" type="button" class="button" @click="shown = true"><AppIcon :icon="Printer" />{{ say(T.print) }}</button>
+  <button v-if="codes.length > 0" type="button" class="button" @click="show"><AppIcon :icon="Printer" />{{ say(T.print) }}</button>
   <PrintView v-if="shown" :note="NOTE" @close="shown = false">
     <article class="paper">
       <SheetHead :issuer="board?.title ?? ''" />
