@@ -9,7 +9,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { api, read } from '../client.ts';
 import { usePlace } from '../work.ts';
 import './extent.css';
-import { choose, findNamedBuildings, groupByBuilding, isChosen, needsWholeEstate, weigh, type Stair } from './extent.ts';
+import { choose, findNamedBuildings, groupByBuilding, hasParts, isChosen, needsWholeEstate, weigh, type Stair } from './extent.ts';
 import { T as USUAL } from './words.ts';
 
 const {
@@ -50,7 +50,11 @@ function toggle(own: readonly Stair[]): void {
 }
 const isForAll = computed(() => questions.some(({ subject }) => needsWholeEstate(subject)));
 const costly = computed(() => questions.filter(({ subject }) => isShared(subject)));
-const named = computed(() => findNamedBuildings(stairs.value, costly.value.map(({ title }) => title).join()));
+const named = computed(() => {
+  const found = findNamedBuildings(stairs.value, costly.value.map(({ title }) => title).join());
+  // To name the only building is to name the whole estate.
+  return stairs.value.every((stair) => isChosen(found, stair)) ? [] : found;
+});
 const complaints = computed(() => Object.entries(wrong).filter(([field]) => field.startsWith('extent')));
 
 // With nothing ticked the whole estate would vote, which is not what the screen says.
@@ -102,7 +106,7 @@ watchPostEffect(() => partButton.value?.setCustomValidity(isPart.value && extent
         <p v-if="isForAll" class="panel bad">{{ say(T.wholeOnly) }}</p>
       </div>
     </AskedPart>
-    <div v-else-if="costly.length > 0" class="panel" :class="named.length > 0 ? 'bad' : 'warn'">
+    <div v-else-if="costly.length > 0 && !asked.waiting && hasParts(stairs)" class="panel" :class="named.length > 0 ? 'bad' : 'warn'">
       <p v-if="named.length > 0"><strong>{{ say(T.onlyNamed(named)) }}</strong></p>
       <p>{{ say(T.allPay) }}</p>
       <template v-if="named.length > 0">

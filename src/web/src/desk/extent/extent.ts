@@ -21,6 +21,9 @@ export function groupByBuilding(stairs: readonly Stair[]): [string, Stair[]][] {
   return [...buildings];
 }
 
+/** Whether a part of the estate could decide alone. Without a roll that is not known, and so assumed. */
+export const hasParts = (stairs: readonly Stair[]): boolean => stairs.length === 0 || (stairs.length > 1 && groupByBuilding(stairs).length > 0);
+
 /** Takes `changed` in or out. The extent is in the order of the roll, and names a building with all its stairs as a whole. */
 export function choose(stairs: readonly Stair[], extent: readonly Part[], changed: readonly Stair[], isIn: boolean): Part[] {
   return groupByBuilding(stairs).flatMap(([building, all]): Part[] => {

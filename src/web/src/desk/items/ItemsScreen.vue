@@ -12,6 +12,7 @@ import { withRelay } from '../../base/relay.ts';
 import { printedCopiesSaid } from '../annexes/annexes.ts';
 import AnnexLinks from '../annexes/AnnexLinks.vue';
 import { api, read, readVersion } from '../client.ts';
+import { hasParts } from '../extent/extent.ts';
 import SharesCard from '../extent/SharesCard.vue';
 import { T as EXTENT } from '../extent/words.ts';
 import { linkTo } from '../link.ts';
@@ -43,12 +44,18 @@ async function early({ state }: Schema<'Poll'>): Promise<readonly Schema<'Warnin
   const { groups, warnings } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/candidates', { params }));
   return groups.length > 0 ? warnings : [];
 }
+/** Whether all owners would pay, although a part of the estate could still be chosen. */
+async function warnsOfExtent({ state, extent, items }: Schema<'Poll'>): Promise<boolean> {
+  if (state !== 'draft' || extent || !items.some((item) => item.type !== 'committee' && isShared(item.subject))) return false;
+  if (!prepares.value && !roles.value.includes('supervisor')) return false;
+  return hasParts((await read(api.GET('/api/v1/communities/{community}/roll/stairs', { params: { path: { community } } }))).items);
+}
 const asked = ask(async () => {
   const [own, { rules }] = await Promise.all([
     readVersion(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}/rules', { params })),
   ]);
-  return { own, rules, warnings: [...own.value.warnings, ...(await early(own.value))] };
+  return { own, rules, warnings: [...own.value.warnings, ...(await early(own.value))], allPay: await warnsOfExtent(own.value) };
 });
 
 const changeable = computed(() => ['draft', 'roll_published', 'nominating', 'candidates_published'].includes(asked.value?.own.value.state ?? ''));
@@ -66,7 +73,7 @@ async function done(): Promise<void> {
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value: { own, rules, warnings } }" :asked="asked">
+  <AskedPart v-slot="{ value: { own, rules, warnings, allPay } }" :asked="asked">
     <p class="soft">{{ say(changeable ? (own.value.follows ? O.fixed : T.changeable) : own.value.state === 'cancelled' ? T.cancelled : T.fixed) }}</p>
     <p v-if="hasGap(own.value)" class="panel warn">{{ say(NEXT.unfilled) }} <strong>{{ say(gapsSaid(findPollGaps(own.value))) }}</strong></p>
     <div v-for="warning in warnings" :key="warning.code" class="panel warn">
@@ -78,9 +85,7 @@ async function done(): Promise<void> {
       <section class="card">
         <h2>{{ say(T.asked) }}</h2>
         <p v-if="own.value.extent"><strong>{{ say(EXTENT.named(own.value.extent)) }}</strong></p>
-        <p v-else-if="own.value.state === 'draft' && own.value.items.some((item) => item.type !== 'committee' && isShared(item.subject))" class="panel warn">{{
-          say(EXTENT.allPay)
-        }}</p>
+        <p v-else-if="allPay" class="panel warn">{{ say(EXTENT.allPay) }}</p>
         <p v-if="own.value.items.length === 0" class="empty">{{ say(T.none) }}</p>
         <ol class="list asked">
           <li v-for="(item, index) in own.value.items" :key="item.title">
