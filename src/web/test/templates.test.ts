@@ -39,3 +39,8 @@ it('a title that is taken gets the next number', () => {
   const titles = [[], ['维修'], ['维修（限3栋业主）', '维修（第2次）']].map((taken) => findFreeTitle('维修', taken));
   expect(titles).toEqual(['维修', '维修（第2次）', '维修（第3次）']);
 });
+
+it('no example names a year, which somebody would copy', () => {
+  const examples = Object.values(TEMPLATES).flatMap(({ wording }) => listGaps(wording).map(({ example }) => example?.zh));
+  expect(examples.join()).not.toMatch(/\d{4}年/);
+});

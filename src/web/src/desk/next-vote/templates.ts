@@ -147,7 +147,7 @@ export interface Gap {
   readonly isStart?: true;
 }
 
-const DAY = said('例：2028年6月30日', 'In Chinese, as the ballot is');
+const DAY = said('写上哪年哪月哪日。', 'Year, month and day; in Chinese, as the ballot is');
 const FEE = said('每平方米每月多少元，只写数字。例：1.80', 'Yuan per square metre and month, the number alone: 1.80');
 const PASTE = said('可以从 Word 里复制、粘贴。', 'You can paste it from Word.');
 const FACTS = said('写事实，一两句话。', 'The facts, in a sentence or two.');

@@ -11,8 +11,8 @@ export interface Gap {
   readonly lines?: number;
 }
 
-const DAY = said('写上年月日。例：2026年6月30日', 'A day, in Chinese as the notice is');
-const UNTIL = said('一般留 7 天以上。写上年月日，例：2028年6月30日', 'Usually 7 days or more after it is posted; in Chinese, as the notice is');
+const DAY = said('写上哪年哪月哪日。', 'A day, in Chinese as the notice is');
+const UNTIL = said('一般留 7 天以上。写上哪年哪月哪日。', 'Usually 7 days or more after it is posted; in Chinese, as the notice is');
 const NAMES = said('几个人的，用顿号隔开。', 'All names in a row.');
 const PLACE = said('例：社区服务站', 'For example: the community office');
 
