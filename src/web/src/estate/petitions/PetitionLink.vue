@@ -5,7 +5,7 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { STATES, TITLES, type Petition } from '../../base/petition.ts';
 import { linkTo } from '../../public/place.ts';
-import { describeEnd } from './words.ts';
+import { describeEnd, T } from './words.ts';
 
 defineProps<{ petition: Petition }>();
 /** Returns the start of the text. It is shown because all petitions of one kind have the same title. */
@@ -18,7 +18,8 @@ const shorten = (text: string): string => text.replace(/^([^]{24})[^]+/u, '$1…
       <b>{{ say(TITLES[petition.kind]) }}</b>
       <span v-if="petition.text" class="soft below" lang="zh-CN">{{ shorten(petition.text) }}</span>
       <span class="soft below"
-        ><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ say(STATES[petition.state]) }}</span> {{ say(describeEnd(petition)) }}</span
+        ><span class="tag" :class="{ lamp: petition.state === 'open' }">{{ say(petition.answering_poll ? T.pollBegun : STATES[petition.state]) }}</span>
+        {{ say(describeEnd(petition)) }}</span
       >
     </span>
     <AppIcon :icon="ChevronRight" />

@@ -9,6 +9,7 @@ export const T = {
     'Owners can ask for an assembly or a recall without the committee’s consent.',
   ),
   startPetition: said('发起联名', 'Open a petition'),
+  pollBegun: said('已发起表决', 'A vote was begun'),
   myPetitions: said('我发起的联名', 'Petitions that I opened'),
   unknownPetition: said(
     '没有这份联名。也许链接不完整，或者它结束以后已经删除。',
