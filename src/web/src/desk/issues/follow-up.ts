@@ -1,4 +1,5 @@
 /** Passes an issue to the form that creates a meeting, a list or a poll from it. Also passes a petition to the form for a new poll. */
+import type { Petition } from '../../base/petition.ts';
 import { api, read } from '../client.ts';
 
 export type FollowUpKind = 'meeting' | 'list' | 'poll';
@@ -6,10 +7,10 @@ export type FollowUpKind = 'meeting' | 'list' | 'poll';
 export interface FollowUp {
   /** The issue's public summary, or the title of the poll that answers a petition. */
   readonly title: string;
-  /** Only for a petition: the text of the poll. The user still has to write the poll's questions. */
+  /** The text of the poll, if a petition or a meeting leads to it. */
   readonly text?: string;
-  /** The id of the petition that the poll answers. */
-  readonly petition?: string | undefined;
+  /** The petition that the poll answers. Its text is empty if it was taken down. */
+  readonly petition?: Pick<Petition, 'id' | 'text'> | undefined;
   /** Links the issue to the new meeting, list or poll. It never throws, because the form would then offer to create a duplicate. */
   readonly link: (id: string) => Promise<void>;
 }
@@ -29,7 +30,7 @@ export function startIssueFollowUp(kind: FollowUpKind, community: string, issue:
 }
 
 /** Call this just before opening the form. The service stores no link between a poll and the meeting that led to it. */
-export function startPollWithText(title: string, text: string, petition?: string): void {
+export function startPollWithText(title: string, text: string, petition?: FollowUp['petition']): void {
   pendingFollowUp = { kind: 'poll', followUp: { title, text, petition, link: () => Promise.resolve() } };
 }
 

@@ -22,6 +22,7 @@ import TemplateForm from '../next-vote/TemplateForm.vue';
 import TemplateList from '../next-vote/TemplateList.vue';
 import { fillIn, TEMPLATES, type Template } from '../next-vote/templates.ts';
 import { findFreeTitle, nameVote, T as NEXT } from '../next-vote/words.ts';
+import { draftQuestion, T as PETITION } from '../petitions/words.ts';
 import { listPolls } from '../polls.ts';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
@@ -87,12 +88,13 @@ function begin(usual: Convener, text: Partial<PollText> = {}): void {
 
 const lead = takeFollowUp('poll');
 // Whoever comes from the same petition again goes on with what they began.
-if (lead && !(own.fields.begun && lead.petition && lead.petition === own.fields.petition)) {
-  const questions = [...own.fields.questions, { ...newQuestion('other_major', own.fields.questions), title: lead.text ? '' : lead.title }];
+if (lead && !(own.fields.begun && lead.petition?.id === own.fields.petition)) {
+  const wording = lead.petition?.text ? draftQuestion(lead.petition.text) : { title: lead.text ? '' : lead.title };
+  const questions = [...own.fields.questions, { ...newQuestion('other_major', own.fields.questions), ...wording }];
   // What somebody has begun to write here stays, and the issue becomes one more question.
   if (own.fields.begun) own.fields.questions = questions;
   else begin('owners_committee', { title: titleFor(said(lead.title, lead.title)), questions: questions.slice(-1) });
-  if (lead.petition) own.fields.petition = lead.petition;
+  if (lead.petition) own.fields.petition = lead.petition.id;
   if (lead.text && !own.fields.text.includes(lead.text)) own.fields.text = `${own.fields.text}\n${lead.text}`.trim();
 }
 
@@ -145,6 +147,7 @@ const create = (text: PollText): Promise<void> =>
     />
     <form v-else-if="own.fields.begun" @submit.prevent="create(own.fields)">
       <FormProblem :problem="problem" />
+      <p v-if="own.fields.petition" class="panel warn">{{ say(PETITION.checkQuestion) }}</p>
       <PollForm v-model="own.fields" :wrong="wrong">
         <button type="button" class="button" :aria-expanded="addsTemplate" @click="addsTemplate = !addsTemplate">+ {{ say(NEXT.another) }}</button>
       </PollForm>

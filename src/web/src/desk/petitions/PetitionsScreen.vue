@@ -34,7 +34,7 @@ const findTasks = ({ id }: Petition): Task[] =>
   tasksOf(place.community.value)?.tasks.filter(({ kind, subject }) => kind === 'begin_for_petition' && subject === id) ?? [];
 
 function callAssembly(petition: Petition): void {
-  startPollWithText(T.extraordinaryAssembly.zh, citePetition(petition), petition.id);
+  startPollWithText(T.extraordinaryAssembly.zh, citePetition(petition), petition);
   void router.push(linkTo('polls/new', community));
 }
 </script>
