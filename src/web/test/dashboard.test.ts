@@ -109,8 +109,8 @@ it('only the task for the notice that the step awaits takes the place of its blo
 });
 
 it('a vote that never began has no post for the owners’ group', () => {
-  const postWith = (code: string) => writePollPost(at({ state: 'announced', next: { blockers: [{ code }] } as Schema<'NextStep'> }));
-  expect([postWith('too_early')?.lines.length, postWith('too_late')]).toEqual([1, undefined]);
+  const postWith = (poll: string) => writePollPost(at({ state: 'announced' }), { tasks: [createTask('cancel_lapsed', { poll })] });
+  expect([postWith('another')?.lines.length, postWith('p')]).toEqual([1, undefined]);
 });
 
 it('a planned period is shaded from the day on which its notice hangs, and a vote that never began has no days', () => {

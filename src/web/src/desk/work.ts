@@ -5,6 +5,7 @@ import type { Refused } from '../base/api.ts';
 import { asRefused, type Schema } from '../base/asked.ts';
 import { remember, remembered } from '../base/memory.ts';
 import { api, read } from './client.ts';
+import { hasLapsed } from './road/lapse.ts';
 import type { Role } from './screen.ts';
 import { session } from './session.ts';
 
@@ -18,8 +19,7 @@ export const tasksOf = (estate: Schema<'CommunityWork'> | undefined): Schema<'Es
 export const problemOf = (estate: Schema<'CommunityWork'> | undefined): Refused | undefined => estate && taskLists.value[estate.community]?.problem;
 
 /** Whether a poll's days of voting have passed without its opening. */
-export const hasLapsedIn = (estate: Schema<'CommunityWork'> | undefined, poll: string): boolean =>
-  tasksOf(estate)?.tasks.some((task) => task.kind === 'cancel_lapsed' && task.poll === poll) ?? false;
+export const hasLapsedIn = (estate: Schema<'CommunityWork'> | undefined, poll: string): boolean => hasLapsed(tasksOf(estate)?.tasks ?? [], poll);
 
 /** Whether a task waits for the reader, and so counts in a badge. */
 export const isDue = ({ mine, urgency }: Task): boolean => mine && urgency !== 'optional';

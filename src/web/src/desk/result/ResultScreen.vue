@@ -74,7 +74,7 @@ const saveRecord = (): Promise<void> =>
       <PageActions>
         <SheetButton :community="community" :poll="poll" sheet="summary" :name="say(T.sheet)" />
         <SheetButton v-if="progress.road.state !== 'counted'" :community="community" :poll="poll" sheet="poster" :name="say(T.poster)" />
-        <GroupPostButton :post="writePollPost(progress, resultLines)" />
+        <GroupPostButton :post="writePollPost(progress, { results: resultLines })" />
         <a v-if="!hasEnded(progress.road.state)" class="button" :href="recordPath" download="record.zip" @click="tell(T.recordIs)"
           ><AppIcon :icon="Download" />{{ say(T.record) }}</a
         >

@@ -22,7 +22,7 @@ import { listTasks } from '../today/tasks.ts';
 import TaskLines from '../today/TaskLines.vue';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
-import { isDue, loadTasks, loadWork, rolesIn, tasksOf, usePlace } from '../work.ts';
+import { hasLapsedIn, isDue, loadTasks, loadWork, rolesIn, tasksOf, usePlace } from '../work.ts';
 import { mayOpen } from './access.ts';
 import ClockPart from './ClockPart.vue';
 import { closeOf, listDates, withShortDays } from './dates.ts';
@@ -48,7 +48,7 @@ const state = computed(() => asked.value?.road.state ?? '');
 const tasks = computed(() => listTasks(place.community.value, (task) => task.poll === poll));
 const first = computed(() => tasks.value.find(({ task }) => isDue(task)));
 const further = computed(() => tasks.value.filter((line) => line !== first.value));
-const hasLapsed = computed(() => first.value?.task.kind === 'cancel_lapsed');
+const hasLapsed = computed(() => hasLapsedIn(place.community.value, poll));
 const awaitsNotice = computed(() => first.value?.task.kind === 'post_cancellation');
 /** Without those that a task on this screen is about. */
 const blockers = computed(() => {
@@ -127,7 +127,7 @@ async function done(): Promise<void> {
 <template>
   <AskedPart v-slot="{ value: progress }" :asked="asked">
     <h1 class="unseen" lang="zh-CN">{{ progress.poll.title }}</h1>
-    <PageActions><GroupPostButton :post="writePollPost(progress)" /></PageActions>
+    <PageActions><GroupPostButton :post="writePollPost(progress, { tasks: tasksOf(place.community.value)?.tasks })" /></PageActions>
     <div class="card road-card"><RoadStrip :progress="progress" /></div>
     <RoundLink :poll="progress.poll" />
     <StruckNote :struck="progress.poll.struck" />

@@ -5,6 +5,7 @@ import type { Schema } from '../../base/asked.ts';
 import { serviceNow } from '../../base/service.ts';
 import { dayNamed } from '../calendar.ts';
 import { BEIJING, DAY } from '../local-time.ts';
+import { hasLapsed } from './lapse.ts';
 
 /** Days are counted from 1 January 1970, in Beijing. */
 export const dayAt = (time: string | number): number => Math.floor(((typeof time === 'number' ? time : Date.parse(time)) + BEIJING) / DAY);
@@ -131,8 +132,7 @@ export function listPlanned(plan: readonly Schema<'PlanStage'>[], road?: Schema<
 }
 
 export function listDates(poll: Schema<'Poll'>, road: Schema<'PollRoad'>, tasks: readonly Schema<'EstateTask'>[], groupUntil?: string): Dates {
-  const hasLapsed = tasks.some(({ kind, poll: id }) => kind === 'cancel_lapsed' && id === poll.id);
-  if (hasLapsed || road.state === 'cancelled') return { spans: [], milestones: [] };
+  if (hasLapsed(tasks, poll.id) || road.state === 'cancelled') return { spans: [], milestones: [] };
   const planned = listPlanned(road.plan, road);
   const [spans, milestones] = [[...planned.spans], [...planned.milestones]];
   const closes = closeOf(poll);

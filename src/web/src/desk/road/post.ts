@@ -2,7 +2,9 @@
 import { said, type Said } from '../../audit/said.ts';
 import { deadline, moment } from '../calendar.ts';
 import type { Post } from '../parts/group-post.ts';
+import type { Task } from '../work.ts';
 import { closeOf } from './dates.ts';
+import { hasLapsed } from './lapse.ts';
 import type { Progress } from './progress.ts';
 
 const FINAL = said('结果已经生效。', 'The result is final.');
@@ -18,11 +20,17 @@ const NEWS: Readonly<Record<string, Said>> = {
 };
 const KEEP_SLIP = said('自己家的通知单，不要拍照发到群里。', 'Never post a photo of your own slip.');
 
-/** `results` has a line for each item. There is no post while nothing new is public. */
-export function writePollPost({ poll, road: { state, next } }: Progress, results: readonly string[] = []): Post | undefined {
+interface Known {
+  /** A line for each item. */
+  readonly results?: readonly string[] | undefined;
+  /** The estate's tasks. Needed where the poll may still be announced. */
+  readonly tasks?: readonly Task[] | undefined;
+}
+
+/** There is no post while nothing new is public. */
+export function writePollPost({ poll, road: { state } }: Progress, { results = [], tasks = [] }: Known = {}): Post | undefined {
   const news = NEWS[state];
-  const hasLapsed = state === 'announced' && next?.blockers.some(({ code }) => code === 'too_late');
-  if (!news || hasLapsed) return undefined;
+  if (!news || hasLapsed(tasks, poll.id)) return undefined;
   const closes = closeOf(poll);
   const voting =
     (state === 'announced' || state === 'open') && poll.meeting && closes
