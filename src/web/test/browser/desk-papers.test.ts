@@ -328,7 +328,7 @@ it('a teller prints a stair, one paper again, and hands them out', async () => {
   expect(await printed('印发 3栋2单元')).toEqual(serials);
   expect(await printed('重印这一张')).toHaveLength(1);
   await page.getByText('这些数怎么算').click();
-  expect(await page.locator('.balance-card').innerText()).toMatch(/印制 8 = 分到户 8 \+ 未用 0[^]*数的是编号/);
+  expect(await page.locator('.balance-card').innerText()).toMatch(/印制 8 = 发出 8 \+ 未用 0[^]*数的是编号/);
   await inspect(page, 'papers');
   await openTab(page, '收票台');
   await page.getByLabel('现在登记').selectOption({ label: '交给业主的票' });

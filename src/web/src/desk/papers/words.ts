@@ -5,7 +5,7 @@ import { moment } from '../calendar.ts';
 
 export const BALANCE: Readonly<Record<keyof Schema<'PaperBalance'>, Said>> = {
   printed: said('印制', 'printed'),
-  issued: said('分到户', 'allotted'),
+  issued: said('发出', 'issued'),
   unused: said('未用', 'unused'),
   returned: said('收回', 'returned'),
   outstanding: said('未收回', 'not returned'),
@@ -51,14 +51,14 @@ export function explainUnused({ unused, outstanding }: Schema<'PaperBalance'>): 
 }
 
 export const askForUnused = (unused: number): Said =>
-  said(`请改回 ${unused}。分到户的空白票不算“未用”`, `Change it back to ${unused}. Blank papers that were allotted are not “unused”`);
+  said(`请改回 ${unused}。印发过的空白票不算“未用”`, `Change it back to ${unused}. Blank papers that were issued are not “unused”`);
 
 export const T = {
   balance: said('纸质选票的张数', 'Balance of papers'),
-  explain: said('“分到户”含还没交到手的。这些数怎么算', 'Allotted includes those not handed over. How these are counted'),
+  explain: said('“发出”含还没交到手的。这些数怎么算', 'Issued includes those not handed over. How these are counted'),
   countsSerials: said(
-    '“印制”数的是编号，重印不另算。印给某一户就算“分到户”，没交到手里也算；“未用”是还没分给哪一户的备用票。',
-    '“Printed” counts serials; printing again adds none. A paper made out to a voter is “allotted”, handed over or not; “unused” are the spare ones.',
+    '“印制”数的是编号，重印不另算。印发给某一户就算“发出”，没交到手里也算；“未用”是还没分给哪一户的备用票。',
+    '“Printed” counts serials; printing again adds none. A paper made out to a voter is “issued”, handed over or not; “unused” are the spare ones.',
   ),
   forTellers: said('这一步由计票人来做。', 'Tellers do this.'),
 
