@@ -17,7 +17,7 @@ use crate::assembly::nomination::shown_building;
 use crate::assembly::notice::basis::cite;
 use crate::crypto::hash::Digest;
 use crate::election::outcome::{Language, Subject};
-use crate::election::package::{Agenda, AgendaItem, AgendaMatter, Candidate, CommitteeItem, Package};
+use crate::election::package::{Agenda, AgendaItem, AgendaMatter, Candidate, CommitteeItem, Package, Scope};
 use crate::election::rules::{Calendar, Rules};
 
 /// Marks a place that a person has to fill in. A notice that still has one cannot be frozen.
@@ -192,8 +192,9 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
         Kind::CallForCandidates => election(package).map_or_else(
             || GAP.into(),
             |item| {
+                let reason = if item.scope == Scope::Vacancies { "有空缺，现在补选，" } else { "" };
                 format!(
-                    "业主委员会委员{}。业主可以自荐，也可以由其他业主推荐并经本人同意。\n{CONDITIONS}{convener}据此审查。",
+                    "业主委员会委员{reason}{}。业主可以自荐，也可以由其他业主推荐并经本人同意。\n{CONDITIONS}{convener}据此审查。",
                     format_seats(item)
                 )
             },

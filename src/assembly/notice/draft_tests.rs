@@ -131,6 +131,20 @@ fn what_the_service_knows_leaves_no_gap() {
 }
 
 #[test]
+fn the_call_for_a_by_election_says_that_it_is_one() {
+    let mut world = World::new();
+    for (scope, opening) in
+        [(Scope::Whole, "业主委员会委员应选 5 人。"), (Scope::Vacancies, "业主委员会委员有空缺，现在补选，应选 5 人。")]
+    {
+        let (title, text, vote) = ("选举委员".into(), String::new(), CommitteeVote::Each);
+        let item = CommitteeItem { title, text, scope, seats: 5, alternates: 0, vote, candidates: Vec::new() };
+        world.package.items = vec![Item::Committee(item)];
+        let call = draft(Kind::CallForCandidates, &world.facts()).unwrap();
+        assert!(part(&call, Part::Matter).starts_with(opening), "{call:?}");
+    }
+}
+
+#[test]
 fn candidates_of_one_name_are_called_as_on_the_ballot() {
     let mut world = World::announced();
     let candidate = |building: &str| {
