@@ -6,7 +6,7 @@ use crate::accounts::offices::{read_first_row, supervise};
 use crate::governance::terms::{Estate, SEVEN, day, member};
 use crate::stories;
 use crate::support::server::{Person, Server, secret};
-use crate::upkeep::tasks::read_list;
+use crate::upkeep::tasks::{find_task, read_list};
 
 /// Whether this person reads 主任 and 委员, and their own office.
 fn read_titles(person: &Person<'_>) -> Value {
@@ -83,6 +83,9 @@ fn a_hand_over_that_is_done_does_not_come_back_with_a_new_colleague(server: &Ser
     };
     assert_eq!(read_moves(&leader), ["invite_director"; 2]);
     let invitation = leader.post(&format!("{path}/invitations"), &json!({ "member": member(&term, "张三")["id"] })).ok(201);
+    for list in [read_list(&leader, &community), read_first_row(server, &office)] {
+        assert_eq!(find_task(&list, "invite_director")["title"]["zh"], "已经邀请主任张三，还没有加入");
+    }
     let director = server.accepts(&secret(invitation["link"].as_str().unwrap()));
     assert_eq!(read_moves(&leader), ["hand_over"; 2]);
     director.request("POST", &format!("{path}/hand-over")).send().ok(204);

@@ -55,15 +55,18 @@ pub(super) fn adapt_duty(
     let (term, deadline) = (term.map(|stored_term| &stored_term.term), Some(&open_duty.due));
     let next_alternate = term.and_then(Term::next_alternate);
     Some(match (open_duty.duty, next_alternate) {
-        (Duty::HandOver, _) if !has_successor => {
-            words::INVITE_DIRECTOR.build().with_member(term?.director()?).with_deadline(deadline)
-        }
+        (Duty::HandOver, _) if !has_successor => describe_invitation(term?.director()?).with_deadline(deadline),
         (Duty::FillSeat, Some(member)) => {
             let task = words::STEP_IN.build().with_member(member).with_deadline(deadline);
             Task { subject: Some(open_duty.subject.clone()), ..task }
         }
         _ => describe_duty(open_duty, poll),
     })
+}
+
+fn describe_invitation(director: &Member) -> Task {
+    let template = if director.invitation.is_some() { words::REMIND_DIRECTOR } else { words::INVITE_DIRECTOR };
+    template.build().with_member(director)
 }
 
 /// What the term needs apart from its legal duties.
@@ -107,12 +110,14 @@ pub(super) fn list_undated_tasks(
             tasks.push(words::INVITE_MEMBERS.build().with_count(absent_count));
         }
         let absent_director = term.director().filter(|member| member.account.is_none() && !has_duty(duties, Duty::HandOver));
-        tasks.extend(absent_director.map(|member| Task {
-            hint:
-                ["主任已经有账号的，选出那个账号就行", "If the director has an account here, just choose it"].map(str::to_owned),
-            stakes: Stakes::Nothing,
-            ..words::INVITE_DIRECTOR.build().with_member(member)
-        }));
+        if let Some(director) = absent_director {
+            let mut task = describe_invitation(director).with_stakes(Stakes::Nothing);
+            if director.invitation.is_none() {
+                task.hint = ["主任已经有账号的，选出那个账号就行", "If the director has an account here, just choose it"]
+                    .map(str::to_owned);
+            }
+            tasks.push(task);
+        }
     }
     Ok(tasks.into_iter().map(|task| task.offer_to(access.roles())).collect())
 }

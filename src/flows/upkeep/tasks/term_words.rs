@@ -14,13 +14,24 @@ pub(super) const INVITE_DIRECTOR: Template = Template {
     stakes: Stakes::Usual,
     wording: Wording {
         title: ["邀请主任{}加入工作台", "Invite the director, {}"],
-        hint: [
-            "主任设好账号才能交接；链接已经发了的，提醒主任打开就行",
-            "The hand-over waits for the director's account. If the link is sent, a reminder is enough",
-        ],
+        hint: ["主任设好账号才能交接", "The hand-over waits for the director's account"],
         button: ["邀请主任", "Invite"],
         screen: Screen::Estate("term"),
     },
+};
+
+/// The same task, once a link has been made.
+pub(super) const REMIND_DIRECTOR: Template = Template {
+    wording: Wording {
+        title: ["已经邀请主任{}，还没有加入", "The director, {}, is invited but has not joined"],
+        hint: [
+            "请提醒主任打开链接；链接丢了或者过期了，再重发一个",
+            "Remind them to open the link. If it is lost or has expired, send another",
+        ],
+        button: ["重发链接", "Send another link"],
+        screen: Screen::Estate("term"),
+    },
+    ..INVITE_DIRECTOR
 };
 
 pub(super) const INVITE_MEMBERS: Template = Template {
