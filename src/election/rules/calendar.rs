@@ -134,6 +134,13 @@ impl Calendar {
         }
     }
 
+    /// The holiday because of which a period that begins on `start` ends later, if there is one.
+    pub(crate) fn find_delaying_holiday(&self, start: Date, period: Period) -> Option<&Holiday> {
+        let last = self.last_day(start, period).ok()?;
+        let usual = Self { holidays: Vec::new(), ..self.clone() }.last_day(start, period).ok()?;
+        self.holidays.iter().rev().find(|holiday| usual < last && start < holiday.to && holiday.from < last)
+    }
+
     /// Whether a day is 法定休假日.
     pub fn is_rest_day(&self, day: Date) -> Result<bool, CalendarFault> {
         if !self.years.contains(&day.year()) {

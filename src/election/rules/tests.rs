@@ -204,3 +204,15 @@ fn every_place_has_the_rules_of_its_texts() {
         assert_eq!(list_differences(place), expected.split(", ").collect::<Vec<_>>(), "{place}");
     }
 }
+
+#[test]
+fn only_a_holiday_that_moves_the_last_day_is_named() {
+    let set = national();
+    let find = |start, count, unit| {
+        set.rules().calendar.value.find_delaying_holiday(start, Period { count, unit }).map(|holiday| holiday.name.as_str())
+    };
+    assert_eq!(find(date(2026, 2, 10), 7, DayUnit::Days), Some("春节"));
+    assert_eq!(find(date(2026, 2, 12), 5, DayUnit::WorkingDays), Some("春节"));
+    // The holiday lies within the period; only a weekend moves the end.
+    assert_eq!([find(date(2026, 2, 12), 15, DayUnit::Days), find(date(2026, 3, 7), 7, DayUnit::Days)], [None, None]);
+}

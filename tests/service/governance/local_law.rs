@@ -10,7 +10,7 @@ use crate::governance::petitions::with_code;
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
 use crate::upkeep::retention::wait_days;
-use crate::upkeep::tasks::{find_task, list_kinds, read_list};
+use crate::upkeep::tasks::{find_task, freeze_notice, hang_notice, list_kinds, read_list};
 use crate::voting::polls::matter;
 
 const SIGNATURE: &str = "M20 150L580 160";
@@ -394,14 +394,39 @@ fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &
         |chair: &Person<'_>, step: &str, body: &Value| crate::governance::terms::step(chair, &again, step, body).ok(200);
     take_step(&estate.chair, "publish-roll", &json!({ "roll_version": version }));
     assert_eq!((read_public("cancelled_poll"), find_answer().is_string()), (Value::Null, true));
-    wait_days(server, &mut estate.chair, 31 - days_left);
+    hang_notice(&estate.chair, &freeze_notice(&estate.chair, &again, "roll"));
+    let waiting = read_list(&estate.chair, &estate.community)["polls"].to_string();
+    assert!(waiting.contains("公示到 3月17日；已经赶不上联名的期限，3月18日就要办下一步"), "{waiting}");
+    let read_announcing = |estate: &Estate<'_>| find_task(&read_list(&estate.chair, &estate.community), "announce").clone();
+    wait_days(server, &mut estate.chair, 10);
+    let task = read_announcing(&estate);
+    assert!(task["days_left"] == -2 && task["details"].to_string().contains("最晚该办这一步的3月18日算起"), "{task}");
+    wait_days(server, &mut estate.chair, 21 - days_left);
     assert_eq!((read_public("days_late"), read_public("voting_day")), (json!(2), Value::Null));
+    let task = read_announcing(&estate);
+    assert!(task["days_left"] == -2 && task["details"].to_string().contains("联名的期限（4月2日）算起"), "{task}");
     let days = json!({ "opens": "2026-04-25T01:00:00Z", "closes": "2026-05-17T09:00:00Z", "override_reason": "联名的期限已过" });
     take_step(&estate.chair, "announce", &days);
     assert_eq!((read_public("days_late"), read_public("voting_day")), (json!(23), json!("2026-04-25")));
 }
 
+fn an_early_step_for_a_petition_says_why_its_notice_cannot_wait(server: &Server) {
+    let [estate] = found(server, ["jilin-changchun"]);
+    estate.record_term();
+    let petition = estate.open_petition("meeting", 106);
+    estate.enter_signatures(&petition, &[107, 108, 109, 110]);
+    estate.hand_in(&petition).ok(204);
+    let item = merge(matter("是否维修屋顶"), &json!({ "text": "重做防水。" }));
+    let draft = json!({ "title": "临时会议", "convener": "owners_committee", "items": [item], "petition": petition.id });
+    let poll = estate.path(&format!("polls/{}", id(&estate.chair.post(&estate.path("polls"), &draft).ok(201))));
+    let version = estate.chair.get(&format!("{poll}/road")).ok(200)["next"]["roll_version"].take();
+    crate::governance::terms::step(&estate.chair, &poll, "publish-roll", &json!({ "roll_version": version })).ok(200);
+    let task = find_task(&read_list(&estate.chair, &estate.community), "write_notice").clone();
+    assert!(task["days_left"] == 2 && task["details"].to_string().contains("随后 2 天内贴好，不要等到3月9日"), "{task}");
+}
+
 stories!(
+    an_early_step_for_a_petition_says_why_its_notice_cannot_wait,
     a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day,
     shanghai_warns_of_its_platform_on_one_source_and_takes_the_vote,
     a_signed_vote_in_beijing_takes_no_phones_and_keeps_the_rule_of_its_publication,

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use crate::accounts::offices::{read_first_row, supervise};
 use crate::base::routes::OVERLAPPING;
 use crate::governance::issues::{Raised, leak};
+use crate::governance::meetings::step;
 use crate::governance::terms::{current, day};
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};
@@ -39,14 +40,14 @@ pub(crate) fn count_undelivered(person: &Person<'_>, community: &str) -> Value {
     find_task(&read_list(person, community), "deliveries")["count"].clone()
 }
 
-fn freeze_notice(chair: &Person<'_>, poll: &str, kind: &str) -> String {
+pub(crate) fn freeze_notice(chair: &Person<'_>, poll: &str, kind: &str) -> String {
     let (notice, draft) = begun(chair, poll, &json!({ "kind": kind }));
     chair.put(&notice, "\"1\"", &filled(&draft, &json!(["大门"]))).ok(200);
     froze(chair, &notice, "\"2\"").ok(200);
     notice
 }
 
-fn hang_notice(chair: &Person<'_>, notice: &str) {
+pub(crate) fn hang_notice(chair: &Person<'_>, notice: &str) {
     seen(chair, notice, &format!("place={}&seen=hangs", encoded("大门"))).ok(201);
 }
 
@@ -259,6 +260,7 @@ fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
     let lapsed = read_list(&poll.chair, &community);
     let of_poll = lapsed["tasks"].as_array().unwrap().iter().filter(|task| task["poll"] == poll.poll);
     assert_eq!(of_poll.map(|task| &task["kind"]).collect::<Vec<_>>(), ["cancel_lapsed"]);
+    assert_eq!(find_task(&lapsed, "cancel_lapsed")["urgency"], "blocking");
     assert_eq!(lapsed["polls"][0]["note"]["zh"], "投票时间已经过了，投票没有开始");
     let row = read_first_row(server, &supervise(server, &community));
     assert_eq!(find_task(&row, "cancel_lapsed")["key"], find_task(&lapsed, "cancel_lapsed")["key"]);
@@ -513,7 +515,10 @@ fn the_last_deputy_is_replaced_and_a_coming_meeting_is_under_way(server: &Server
     let coming = read_list(&chair, &community)["meetings"][0].take();
     assert_eq!((&coming["id"], &coming["note"]), (&meeting["id"], &json!("19:00 活动室")));
     assert_eq!(read_list(&chair.brings(&community, "teller"), &community)["meetings"], json!([]));
-    wait_days(server, &mut chair, 13);
+    step(&chair, &format!("/api/v1/communities/{community}/meetings/{}", meeting["id"].as_str().unwrap()), "agenda").ok(200);
+    wait_days(server, &mut chair, 12);
+    assert_eq!(find_task(&read_list(&chair, &community), "post_resolutions")["hint"]["zh"], "会议定在今天 19:00，开完会再填");
+    wait_days(server, &mut chair, 1);
     assert_eq!(read_list(&chair, &community)["meetings"], json!([]));
 }
 

@@ -6,6 +6,7 @@ use yepiao::crypto::hash::Digest;
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
+use crate::upkeep::tasks::read_list;
 use crate::voting::casting::world::{Open, roll};
 use crate::voting::opening::{Announced, later};
 use crate::voting::paper::{Desk, weight};
@@ -232,6 +233,9 @@ fn three_companies_need_a_run_off(server: &Server) {
     assert!(!is_run_off_offered(round_one));
     desk.open.step("publish-result").ok(200);
     assert!(is_run_off_offered(round_one));
+    let list = read_list(&round_one.chair, &round_one.community);
+    let is_filing = |task: &Value| task["kind"] == "file_result" || task["kind"] == "report_decision";
+    assert!(!list["tasks"].as_array().unwrap().iter().any(is_filing), "nothing was decided: {list}");
     assert_filed_sheets_name_the_offers(&round_one.chair, &round_one.path, &OFFERS);
 
     // A run-off that is cancelled does not use up the one that is allowed.

@@ -83,7 +83,10 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         },
         Duty::TellResidents => Wording {
             title: ["把会议议程告知居委会", "Tell the residents' committee the agenda"],
-            hint: ["听取居委会的建议", "Hear what it suggests"],
+            hint: [
+                "要在开会以前听取它的建议；会开过以后，这一条就不再列出",
+                "Hear what it suggests beforehand. This task ends with the meeting's day",
+            ],
             button: TICK,
             screen: Screen::Estate("meetings/ID"),
         },

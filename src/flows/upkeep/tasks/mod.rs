@@ -9,14 +9,17 @@ mod backlog_words;
 pub(crate) mod backlogs;
 mod cancellations;
 mod days;
+mod doors;
 mod duty_words;
 mod estate;
 mod kind;
 mod lists;
 mod objections;
+mod papers;
 mod petitions;
 mod poll_words;
 mod polls;
+mod road;
 mod running;
 mod summary;
 mod task;
@@ -37,6 +40,7 @@ use crate::election::language::Text;
 use crate::flows::accounts::committee::{self, StoredTerm};
 use crate::flows::accounts::communities;
 use crate::flows::governance::duties::{self, OpenDuty};
+use crate::flows::governance::meetings;
 use crate::flows::owners::sms_health;
 use crate::flows::upkeep::tasks::backlogs::{EstateBacklogs, Reach};
 use crate::flows::upkeep::tasks::kind::TaskKind;
@@ -116,7 +120,7 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
         }
         let poll = backlogs.polls.iter().map(|counted| counted.poll.row.id.as_str()).find(|id| *id == open_duty.subject);
         let Some(task) = term::adapt_duty(open_duty, poll, term.as_ref(), has_successor) else { continue };
-        tasks.push(adapt_to_minutes(ctx, access, open_duty, task)?.offer_to(access.roles()));
+        tasks.push(adapt_to_meeting(ctx, access, task, today)?.offer_to(access.roles()));
     }
     if let Some(stored_term) = &term {
         tasks.extend(term::list_undated_tasks(ctx, access, stored_term, &backlogs, &open_duties)?);
@@ -145,19 +149,24 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
     Ok(EstateTasks { today, tasks, polls: running_polls, lists, meetings, done, term, voting_years })
 }
 
-/// Once a meeting's minutes are entered, only the posting is left of its duty.
-fn adapt_to_minutes(ctx: &mut Context<'_>, access: &CommunityAccess, open_duty: &OpenDuty, task: Task) -> Result<Task> {
-    let has_minutes = open_duty.duty == Duty::PostResolutions
-        && meeting::find(ctx.conn, access.community(), &open_duty.subject)?.is_some_and(|row| row.state == MeetingState::Held);
-    if !has_minutes {
+/// The duty to post a meeting's outcome arises on the morning of its day. Once the minutes are entered, only the posting is left.
+fn adapt_to_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, task: Task, today: Date) -> Result<Task> {
+    let id = task.subject.as_deref().filter(|_| task.kind == TaskKind::Duty(Duty::PostResolutions));
+    let Some(row) = id.map(|id| meeting::find(ctx.conn, access.community(), id)).transpose()?.flatten() else { return Ok(task) };
+    if row.state == MeetingState::Held {
+        return Ok(Task {
+            title: ["公告会议结果", "Post the meeting's outcome"].map(str::to_owned),
+            hint: ["会议记录已经填好", "The minutes are entered"].map(str::to_owned),
+            button: ["去公告", "Post"],
+            ..task
+        });
+    }
+    if meetings::parse_stored_day(&row.day)? != today {
         return Ok(task);
     }
-    Ok(Task {
-        title: ["公告会议结果", "Post the meeting's outcome"].map(str::to_owned),
-        hint: ["会议记录已经填好", "The minutes are entered"].map(str::to_owned),
-        button: ["去公告", "Post"],
-        ..task
-    })
+    let time = meetings::parse_stored_plan(&row.plan)?.time;
+    let hint = [format!("会议定在今天 {time}，开完会再填"), format!("It meets today at {time}; enter them afterwards")];
+    Ok(Task { hint, ..task })
 }
 
 /// What is left for a supervisor once the estate has begun a poll on a petition.

@@ -4,7 +4,7 @@
 use jiff::civil::Date;
 
 use crate::assembly::course::{LegalPeriod, Phase};
-use crate::assembly::plan::{History, Planner};
+use crate::assembly::plan::{History, POSTING_DAYS, Planner};
 use crate::election::language::Text;
 use crate::flows::governance::duties::OpenDuty;
 use crate::flows::upkeep::tasks::kind::{Errand, TaskKind};
@@ -57,17 +57,22 @@ impl PetitionPlan {
             return task;
         }
         let leads_to_step = phase == Phase::Draft || matches!(task.step, Some(StepAction::OpenNomination | StepAction::Announce));
+        let mut origin = None;
         if leads_to_step && self.today > self.limit {
             // The petition's page counts the delay from the limit, and so must the task.
             (task.due, task.law) = (Some(self.limit), None);
+            origin = Some(["逾期天数从联名的期限（{}）算起。", "The delay counts from {}, the petition's limit."]);
         } else if leads_to_step && task.due.is_none_or(|due| self.step_day < due) {
             (task.due, task.law) = (Some(self.step_day), None);
+            origin = Some(["逾期天数从最晚该办这一步的{}算起。", "The delay counts from {}, the last day for this step."]);
         }
-        task.details.push(self.describe_limit(phase));
+        task.details.push(self.describe_limit());
+        let missed_day = task.due.filter(|due| *due < self.today);
+        task.details.extend(origin.zip(missed_day).map(|(words, day)| days::fill_day(words, day, self.today)));
         if task.stakes == Stakes::Usual { task.with_stakes(Stakes::High) } else { task }
     }
 
-    fn describe_limit(&self, phase: Phase) -> Text<String> {
+    fn describe_limit(&self) -> Text<String> {
         let [[limit_zh, limit_en], [voting_zh, voting_en]] =
             [self.limit, self.voting_day].map(|day| days::name_day(day, self.today));
         if self.voting_day <= self.limit {
@@ -78,31 +83,40 @@ impl PetitionPlan {
                 ),
             ];
         }
-        // Until the limit, a draft's tasks count their delay from this day.
-        let missed = days::fill_day(
-            ["；逾期天数从最晚该动手的{}算起", "; the delay counts from {}, the last day to begin"],
-            self.step_day,
-            self.today,
-        );
-        let [missed_zh, missed_en] = if phase == Phase::Draft && self.today <= self.limit { missed } else { Text::default() };
         [
             format!(
-                "已经赶不上业主联名的期限（{limit_zh}开始投票）{missed_zh}。现在办，留出贴公告的时间、遇周末和节假日顺延，预计{voting_zh}开始投票。"
+                "已经赶不上业主联名的期限（{limit_zh}开始投票）。现在办，留出贴公告的时间、遇周末和节假日顺延，预计{voting_zh}开始投票。"
             ),
             format!(
-                "Voting can no longer begin by {limit_en}, the petition's limit{missed_en}. With time for posting, weekends and holidays, it will begin on about {voting_en}."
+                "Voting can no longer begin by {limit_en}, the petition's limit. With time for posting, weekends and holidays, it will begin on about {voting_en}."
             ),
         ]
     }
 
-    /// What a poll that waits for the end of a period has to do next, while the limit can be kept.
-    pub(super) fn describe_next_day(&self) -> Option<Text<String>> {
-        let words = [
-            "；最晚{}要办下一步、贴好公告，才赶得上联名的期限",
-            "; for the petition, the next step and its notice are due by {}",
-        ];
-        (self.voting_day <= self.limit).then(|| days::fill_day(words, self.step_day, self.today))
+    /// When a poll that waits for the end of a period has to take its next step. No task may be overdue from a day never shown.
+    pub(super) fn describe_next_day(&self) -> Text<String> {
+        let words = if self.voting_day <= self.limit {
+            ["；最晚{}要办下一步、贴好公告，才赶得上联名的期限", "; for the petition, the next step and its notice are due by {}"]
+        } else if self.today <= self.step_day {
+            ["；已经赶不上联名的期限，{}就要办下一步", "; the petition's limit cannot be kept, so the next step is due on {}"]
+        } else {
+            ["；已经赶不上联名的期限，请尽早办下一步", "; the petition's limit cannot be kept, so take the next step soon"]
+        };
+        days::fill_day(words, self.step_day, self.today)
     }
+}
+
+/// Says why a notice is due before the last day that an earlier task named for it: its step was taken early.
+pub(super) fn explain_posting_day(poll: &Poll, history: &History, phase: Phase, due: Option<Date>) -> Option<Text<String>> {
+    let last_day = Planner::new(poll.rules.rules()).find_petition_day(phase, history).ok()??;
+    let step_day = *history.reached.get(&phase).filter(|_| phase != Phase::Announced)?;
+    let [[step_zh, step_en], [last_zh, last_en]] = [step_day, last_day].map(|day| days::name_day(day, history.today));
+    (due? < last_day).then(|| {
+        [
+            format!("网上{step_zh}已经公布，纸的公告请在随后 {POSTING_DAYS} 天内贴好，不要等到{last_zh}。"),
+            format!("It has been online since {step_en}. Hang the paper within {POSTING_DAYS} days of that; do not wait until {last_en}."),
+        ]
+    })
 }
 
 /// The committee's first move on a petition that no poll answers yet. A supervisor has the duty itself, with the legal date.

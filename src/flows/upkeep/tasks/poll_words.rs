@@ -188,7 +188,7 @@ pub(super) const MAKE_KEYS: Template = Template {
     wording: Wording {
         title: ["请计票受托人制作钥匙", "Have the trustees make their keys"],
         hint: [
-            "每人在自己的电脑上打开链接来做；做不完，投票就不能按时开始",
+            "每人在自己的电脑上打开链接来做；都做完了，才能开始投票",
             "Each opens a link on their own computer. Until all have finished, the voting cannot begin",
         ],
         button: ["看还在等谁", "See who is still to act"],
@@ -203,7 +203,7 @@ pub(super) const MAKE_CREDENTIALS: Template = Template {
     stakes: Stakes::Vote,
     wording: Wording {
         title: ["导入制作方交回的文件", "Import the authority's file"],
-        hint: ["不办好，投票就不能按时开始", "Without it the voting cannot begin at its time"],
+        hint: ["办好了，才能开始投票", "Without it the voting cannot begin"],
         button: ["去导入", "Import"],
         screen: Screen::Poll("opening"),
     },
@@ -217,8 +217,8 @@ pub(super) const LOCK_OPENING: Template = Template {
     wording: Wording {
         title: ["把受托人、名册和规则全部锁定", "Lock trustees, voters and rules"],
         hint: [
-            "锁定以后谁也改不了；不锁定，投票就不能按时开始",
-            "After that nobody can change them. Without it the voting cannot begin at its time",
+            "锁定以后谁也改不了；锁定了，才能开始投票",
+            "After that nobody can change them. Without it the voting cannot begin",
         ],
         button: ["去锁定", "Lock"],
         screen: Screen::Poll("opening"),

@@ -3,7 +3,7 @@
 use jiff::civil::Date;
 
 use crate::assembly::convener::Convener;
-use crate::assembly::course::Phase;
+use crate::assembly::course::{LegalPeriod, Phase};
 use crate::assembly::list::Purpose;
 use crate::assembly::meeting::words;
 use crate::election::language::Text;
@@ -119,9 +119,8 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
             fill_day(["原定{}开始投票，现在还没有开始", "The voting was to begin on {}, and has not"], day, today)
         }
         Some(day) => {
-            let ([zh, en], [next_zh, next_en]) =
-                (fill_day(dated, day, today), describe_petition_day(ctx, poll)?.unwrap_or_default());
-            [zh + &next_zh, en + &next_en]
+            let additions = [explain_period_end(poll), describe_petition_day(ctx, poll)?].into_iter().flatten();
+            additions.fold(fill_day(dated, day, today), |[zh, en], [more_zh, more_en]| [zh + &more_zh, en + &more_en])
         }
         None => undated.map(str::to_owned),
     };
@@ -148,13 +147,27 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
     })
 }
 
+/// Names the holiday that makes the present period longer than its notice says in days.
+fn explain_period_end(poll: &Poll) -> Option<Text<String>> {
+    let rules = poll.rules.rules();
+    let (period, length) = match poll.phase() {
+        Phase::RollPublished => (LegalPeriod::Roll, rules.roll_publish_days.value),
+        Phase::CandidatesPublished => (LegalPeriod::Candidates, rules.candidate_publish_days.value),
+        Phase::Published => (LegalPeriod::ResultComment, rules.result_comment_days.value),
+        _ => return None,
+    };
+    let (calendar, began) = (&rules.calendar.value, poll.timetable().into_iter().find(|dates| dates.period == period)?.began);
+    let holiday = calendar.find_delaying_holiday(calendar.date_at(began).ok()?, length)?;
+    Some([format!("（遇{}放假，顺延）", holiday.name), format!(" (later because of the holiday {})", holiday.name)])
+}
+
 /// A poll that waits has no task, and a petition may leave it only one day for its next step.
 fn describe_petition_day(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Text<String>>> {
     if poll.origin.petition_id.is_none() {
         return Ok(None);
     }
     let Some(history) = polls::read_history(ctx, poll)? else { return Ok(None) };
-    Ok(PetitionPlan::of_poll(poll, &history)?.and_then(|plan| plan.describe_next_day()))
+    Ok(PetitionPlan::of_poll(poll, &history)?.map(|plan| plan.describe_next_day()))
 }
 
 /// The committee's meetings that are still to be held, the next one first. One that is past has a task instead.

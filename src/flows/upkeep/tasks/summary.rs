@@ -11,7 +11,7 @@ use crate::flows::upkeep::overview::{ChairState, PollCounts};
 use crate::flows::upkeep::tasks::backlog_words::describe_backlog;
 use crate::flows::upkeep::tasks::objections::date_objections;
 use crate::flows::upkeep::tasks::task::{self, Task};
-use crate::flows::upkeep::tasks::{BacklogKind, estate, poll_words, polls, term};
+use crate::flows::upkeep::tasks::{BacklogKind, estate, poll_words, polls, road, term};
 use crate::flows::voting::polls::Poll;
 use crate::flows::voting::timeline;
 use crate::flows::{Refusal, Result};
@@ -74,12 +74,12 @@ fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
         Phase::Announced if !counts.preparations.prepared.contains(id) => {
             let mut missing = timeline::list_missing_preparations(&counts.preparations, id);
             missing.push(Refusal::Course(CourseRefusal::NoOpening));
-            polls::find_preparation_task(poll, &missing, facts.now)?
+            road::find_preparation_task(poll, &missing, facts.now)?
         }
-        Phase::Closed => Some(polls::date_count(poll_words::FINISH_COUNT.build(), poll)?),
-        Phase::Counted => polls::find_publishing_task(poll, facts.duties).filter(|_| objections.is_none()),
+        Phase::Closed => Some(road::date_count(poll_words::FINISH_COUNT.build(), poll)?),
+        Phase::Counted => road::find_publishing_task(poll, facts.duties).filter(|_| objections.is_none()),
         Phase::Published | Phase::Final => {
-            polls::find_filing_task(poll, facts.duties, facts.today).map(|task| Task { tickable_duty: None, ..task })
+            road::find_filing_task(poll, facts.duties, facts.today).map(|task| Task { tickable_duty: None, ..task })
         }
         _ => None,
     };

@@ -4,6 +4,7 @@ use serde_json::json;
 
 use crate::stories;
 use crate::support::server::Server;
+use crate::upkeep::tasks::{list_kinds, read_list};
 use crate::voting::paper::{Desk, tally, weight};
 
 fn the_chair_adds_the_photos_that_the_tellers_forgot_but_removes_none(server: &Server) {
@@ -21,11 +22,12 @@ fn the_chair_adds_the_photos_that_the_tellers_forgot_but_removes_none(server: &S
         let gap = filing["gaps"].as_array().unwrap().iter().find(|gap| gap["key"] == "boxes");
         json!([gap.map(|gap| &gap["zh"]), filing["lacks_box_photos"]])
     };
-    assert_eq!(read_gap(), json!(["缺开箱照片", true]));
+    let is_asked = || list_kinds(&read_list(chair, &desk.open.poll.community)).contains(&"upload_box_photos");
+    assert_eq!((read_gap(), is_asked()), (json!(["缺开箱照片", true]), true));
     desk.uploads(&chair.brings(&desk.open.poll.community, "auditor"), "boxes").problem(403, "forbidden");
     desk.uploads(chair, "offline").problem(403, "forbidden");
     let photo = desk.uploads(chair, "boxes").ok(201);
-    assert_eq!(read_gap(), json!([null, false]));
+    assert_eq!((read_gap(), is_asked()), (json!([null, false]), false));
     assert_eq!(chair.get(&desk.at("papers/boxes")).ok(200)["photos"], 1);
     let path = desk.at(&format!("documents/boxes/{}", photo["id"].as_str().unwrap()));
     chair.request("DELETE", &path).send().problem(403, "forbidden");

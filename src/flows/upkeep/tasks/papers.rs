@@ -1,0 +1,44 @@
+//! A poll's tasks about paper: printing the ballots, recording the envelopes, and the photos of the boxes.
+
+use crate::assembly::course::Phase;
+use crate::flows::accounts::roles::Role;
+use crate::flows::upkeep::tasks::poll_words as words;
+use crate::flows::upkeep::tasks::polls::{PollFacts, find_readiness_day, urge_during_voting};
+use crate::flows::upkeep::tasks::task::Task;
+use crate::flows::voting::filing;
+use crate::flows::voting::polls::Poll;
+use crate::flows::{Context, Result, Right};
+use crate::store::Millis;
+use crate::store::voting::{opening, paper};
+
+pub(super) fn find_paper_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+    let (poll, access, id) = (facts.poll, &facts.counted.access, &facts.poll.row.id);
+    let template = match poll.phase() {
+        Phase::Announced | Phase::Open if access.is_appointed(ctx, id, &[Role::Teller])? => words::PRINT_PAPERS,
+        Phase::Announced | Phase::Open if access.has_right(Right::SeeTerm) => words::ASK_FOR_PAPERS,
+        _ => return Ok(None),
+    };
+    let is_due = opening::is_prepared(ctx.conn, id)? && paper::count(ctx.conn, id)? == 0;
+    Ok(find_readiness_day(poll)?.filter(|_| is_due).map(|day| urge_during_voting(template.build().with_due(Some(day)), poll)))
+}
+
+/// The end of the envelopes' entry is no day to wait for, since the count stands still until then. So it is no task's date.
+pub(super) fn warn_of_envelopes(mut task: Task, poll: &Poll, until: Millis) -> Task {
+    if let Ok([zh, en]) = poll.rules.rules().calendar.value.end_in_words(until) {
+        task.details.push([
+            format!("票箱里的信封请现在就登记；到 {zh} 还没有登记的，不再计入。"),
+            format!("The envelopes in the boxes should be recorded now. Those that are not by {en} do not count."),
+        ]);
+    }
+    task
+}
+
+pub(super) fn find_box_photo_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+    let (poll, access) = (facts.poll, &facts.counted.access);
+    let template = match poll.phase() {
+        Phase::Closed if access.is_appointed(ctx, &poll.row.id, &[Role::Teller])? => words::PHOTOGRAPH_BOXES,
+        Phase::Counted | Phase::Published | Phase::Final if access.has_right(Right::SeeFiling) => words::UPLOAD_BOX_PHOTOS,
+        _ => return Ok(None),
+    };
+    Ok(filing::lacks_box_photos(ctx, poll)?.then(|| template.build()))
+}

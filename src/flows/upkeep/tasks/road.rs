@@ -1,0 +1,238 @@
+//! A poll's next step as a task. It is listed only when it can be taken: until then its place is taken by what is missing.
+
+use jiff::civil::Date;
+
+use crate::assembly::course::{CourseRefusal, LegalPeriod, Phase};
+use crate::assembly::duties::Duty;
+use crate::flows::accounts::roles::Role;
+use crate::flows::governance::duties::OpenDuty;
+use crate::flows::owners::rolls::{self, overlaps};
+use crate::flows::upkeep::tasks::backlogs::BacklogKind;
+use crate::flows::upkeep::tasks::papers::warn_of_envelopes;
+use crate::flows::upkeep::tasks::polls::{
+    PollFacts, find_duty, find_eve_of_voting, find_question_task, find_readiness_day, urge_during_voting,
+};
+use crate::flows::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
+use crate::flows::upkeep::tasks::{days, describe_duty, poll_words as words};
+use crate::flows::voting::filing::{self, FilingWait};
+use crate::flows::voting::polls::{self, Poll};
+use crate::flows::voting::timeline::{self, PhaseProgress};
+use crate::flows::voting::{nominations, review};
+use crate::flows::{Context, Error, Refusal, Result};
+use crate::store::Millis;
+use crate::store::accounts::membership;
+use crate::store::voting::poll_staff;
+use crate::store::voting::poll_step::StepAction;
+
+/// A result becomes final by itself. Only if that has not happened after so long is it somebody's task, in milliseconds.
+const FINAL_GRACE_MS: Millis = 15 * 60 * 1000;
+const MIN_TELLERS: usize = 2;
+
+/// The chair's next step, or what it needs first.
+pub(super) fn list_road_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
+    let poll = facts.poll;
+    Ok(match poll.phase() {
+        Phase::Draft => Vec::from_iter(find_draft_task(ctx, facts)?),
+        Phase::RollPublished | Phase::CandidatesPublished => Vec::from_iter(find_task_after_period(ctx, facts)?),
+        Phase::Nominating => Vec::from_iter(find_nomination_task(ctx, facts)?),
+        Phase::Announced | Phase::Open => {
+            find_opening_task(facts, ctx.now)?.into_iter().chain(find_teller_task(ctx, facts)?).collect()
+        }
+        Phase::Closed => Vec::from_iter(find_count_task(ctx, facts)?),
+        Phase::Counted => Vec::from_iter(find_publishing_task(poll, facts.duties).filter(|_| !facts.is_step_held())),
+        Phase::Published | Phase::Final => list_result_tasks(ctx, facts)?,
+        Phase::Filed | Phase::Cancelled => Vec::new(),
+    })
+}
+
+fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+    let (poll, access) = (facts.poll, &facts.counted.access);
+    // Without a roll, the estate has the task to import one.
+    let Some(version) = rolls::latest(ctx, access.community())? else { return Ok(None) };
+    if version.parking_as_area != poll.rules.rules().parking_as_area.value {
+        return Ok(Some(words::IMPORT_AGAIN.build()));
+    }
+    if facts.is_step_held() || polls::check_no_gaps(poll).is_err() {
+        return Ok(None);
+    }
+    let undecided = match overlaps::count_undecided(ctx, access.community(), &version.id, &poll.extent) {
+        // The roll was erased.
+        Err(Error::Refused(_)) => return Ok(None),
+        undecided => undecided?,
+    };
+    Ok(Some(match undecided {
+        _ if polls::has_empty_part(ctx, poll, &version.id)? => words::CORRECT_EXTENT.build(),
+        0 => words::PUBLISH_ROLL.build().with_step(StepAction::PublishRoll),
+        count => words::DECIDE_OVERLAPS.build().with_count(count),
+    }))
+}
+
+/// Whether the legal period of the poll's phase ended before `at`. Without the year's holidays, the provisional plan decides.
+fn is_period_over(ctx: &mut Context<'_>, facts: &PollFacts<'_>, period: LegalPeriod, at: Millis) -> Result<bool> {
+    if facts.history.is_none() {
+        return Ok(true);
+    }
+    if let Some(end) = facts.poll.period_end(period) {
+        return Ok(end <= at);
+    }
+    let stage = polls::plan_calendar(ctx, facts.poll)?.stages.into_iter().find(|stage| stage.phase == facts.poll.phase());
+    Ok(stage.and_then(|stage| stage.until).is_none_or(|until| until < facts.today))
+}
+
+fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+    let (poll, now) = (facts.poll, ctx.now);
+    let has_candidates = poll.phase() == Phase::CandidatesPublished;
+    if has_candidates && nominations::differs_from_published(ctx, poll)? {
+        let hint = ["名单公布以后有了变化，要重新公布", "The list has changed since it was published"].map(str::to_owned);
+        return Ok(Some(Task { hint, ..words::PUBLISH_CANDIDATES.build() }));
+    }
+    let period = if has_candidates { LegalPeriod::Candidates } else { LegalPeriod::Roll };
+    if facts.is_step_held() || !is_period_over(ctx, facts, period, now)? {
+        return Ok(None);
+    }
+    if poll.election().is_some() && !has_candidates {
+        return Ok(Some(words::OPEN_NOMINATION.build().with_step(StepAction::OpenNomination)));
+    }
+    Ok(find_question_task(poll).is_none().then(|| words::ANNOUNCE.build().with_step(StepAction::Announce)))
+}
+
+fn find_nomination_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+    let is_running = facts.history.as_ref().and_then(|history| history.nomination_until).is_some_and(|day| facts.today <= day);
+    if is_running || facts.is_step_held() || facts.has_backlog(BacklogKind::Nominations) {
+        return Ok(None);
+    }
+    let (candidates, _) = nominations::preview_candidates(ctx, facts.poll)?;
+    let template = if candidates.is_empty() { words::FIND_CANDIDATES } else { words::PUBLISH_CANDIDATES };
+    Ok(Some(template.build()))
+}
+
+/// The next of the preparations for the voting, given what is missing.
+pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Millis) -> Result<Option<Task>> {
+    let in_order = [
+        (Refusal::TrusteesUnnamed, words::NAME_TRUSTEES),
+        (Refusal::VotersNotFrozen, words::LOCK_VOTERS),
+        (Refusal::TrusteesMissing, words::MAKE_KEYS),
+        (Refusal::PointsMissing, words::MAKE_CREDENTIALS),
+        (Refusal::Course(CourseRefusal::NoOpening), words::LOCK_OPENING),
+    ];
+    let mut templates = in_order.into_iter().filter(|(refusal, _)| missing.contains(refusal)).map(|(_, template)| template);
+    let Some(template) = templates.next() else { return Ok(None) };
+    let mut task = template.build().with_due(find_eve_of_voting(poll)?);
+    if poll.course.announced().is_some_and(|meeting| meeting.opens <= now) {
+        let words = [
+            "原定的开始时间已经过了。办完剩下的几步才能开始投票，截止时间不会因此推后。",
+            "The voting was to have begun. It can once the remaining steps are done, but its end does not move.",
+        ];
+        task.details.push(words.map(str::to_owned));
+    } else if templates.next().is_some() {
+        let words = [
+            "后面还有几步，都要在这一天以前办完，请早点开始。",
+            "More steps follow, and all have to be done by that day. Begin early.",
+        ];
+        task.details.push(words.map(str::to_owned));
+    }
+    Ok(Some(task))
+}
+
+fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>> {
+    let (poll, blockers) = (facts.poll, &facts.counted.opening_blockers);
+    let missing: Vec<Refusal> = blockers.iter().map(|(refusal, _)| *refusal).collect();
+    if let Some(task) = find_preparation_task(poll, &missing, now)? {
+        return Ok(Some(task));
+    }
+    let Some((refusal, explanation)) = blockers.first() else { return Ok(None) };
+    let is_unposted = *refusal == Refusal::Course(CourseRefusal::NoticeNotPosted);
+    // The notice has its own task.
+    if is_unposted && facts.history.is_some() {
+        return Ok(None);
+    }
+    let can_be_waived =
+        is_unposted || matches!(refusal, Refusal::Course(CourseRefusal::PeriodRuns { .. } | CourseRefusal::Calendar(_)));
+    let task = words::DECIDE_OPENING.build().with_due(find_eve_of_voting(poll)?);
+    let hint = explanation.as_ref().map_or_else(|| task.hint.clone(), |explanation| explanation.messages.clone());
+    Ok(Some(Task { hint, step: can_be_waived.then_some(StepAction::Open), ..task }))
+}
+
+fn find_teller_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+    let staff = poll_staff::page(ctx.conn, &facts.poll.row.id, ("", ""), i64::MAX)?;
+    if staff.iter().filter(|(appointment, _)| appointment.role == Role::Teller).count() >= MIN_TELLERS {
+        return Ok(None);
+    }
+    let mut task = words::NAME_TELLERS.build().with_due(find_readiness_day(facts.poll)?);
+    if membership::count(ctx.conn, &facts.poll.row.community_id, Role::Teller)? < i64::try_from(MIN_TELLERS)? {
+        task.hint = [
+            "他们清点纸质选票。先邀请两位加入，再把他们选进这次表决",
+            "They count the paper ballots. First invite two, then choose them for this vote",
+        ]
+        .map(str::to_owned);
+    }
+    Ok(Some(urge_during_voting(task, facts.poll)))
+}
+
+/// No rule sets a day for the count, so its task says how long it has waited.
+pub(super) fn date_count(task: Task, poll: &Poll) -> Result<Task> {
+    Ok(Task { waits_since: poll.course.ends().map(|end| polls::local_day(poll, end)).transpose()?, ..task })
+}
+
+fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+    let own_work = [BacklogKind::Envelopes, BacklogKind::PaperCount, BacklogKind::PaperSeal, BacklogKind::LogUnconfirmed];
+    if own_work.into_iter().any(|kind| facts.has_backlog(kind)) {
+        return Ok(None);
+    }
+    let task = match timeline::load_phase_progress(ctx, facts.poll)? {
+        Some(PhaseProgress::Counting { entries_until: Some(until), .. }) => {
+            warn_of_envelopes(words::CALL_TELLERS.build(), facts.poll, until)
+        }
+        Some(PhaseProgress::Counting { papers_pending: true, .. }) => words::CALL_TELLERS.build(),
+        Some(PhaseProgress::Counting { submitted_count, required_trustee_count, .. })
+            if submitted_count < required_trustee_count =>
+        {
+            words::CALL_TRUSTEES.build()
+        }
+        _ => return Ok(None),
+    };
+    date_count(task, facts.poll).map(Some)
+}
+
+/// The task to publish a result that is counted.
+pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<Task> {
+    let deadline = find_duty(duties, poll, &[Duty::PostResult]).map(|open_duty| &open_duty.due);
+    let task = words::PUBLISH_RESULT.build().with_step(StepAction::PublishResult).with_deadline(deadline);
+    (poll.phase() == Phase::Counted).then_some(task)
+}
+
+/// The one task that stands for a poll's filing.
+pub(super) fn find_filing_task(poll: &Poll, duties: &[OpenDuty], today: Date) -> Option<Task> {
+    let open_duty = find_duty(duties, poll, &[Duty::FileResult, Duty::ReportDecision])?;
+    let task = describe_duty(open_duty, Some(&poll.row.id));
+    let has_time = days::count_days(today, open_duty.due.value) > SOON_DAYS;
+    if poll.phase() == Phase::Final || task.tickable_duty.is_some() || !has_time {
+        return Some(task);
+    }
+    let hint = ["结果生效以后再交，可以先备材料", "Hand it in once the result is final; the papers can be prepared now"];
+    Some(Task { hint: hint.map(str::to_owned), stakes: Stakes::Nothing, ..task })
+}
+
+fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
+    let (poll, mut tasks) = (facts.poll, Vec::new());
+    if poll.phase() == Phase::Published {
+        let earlier = ctx.now.saturating_sub(FINAL_GRACE_MS);
+        if !facts.is_step_held() && is_period_over(ctx, facts, LegalPeriod::ResultComment, earlier)? {
+            tasks.push(words::MAKE_FINAL.build().with_step(StepAction::MakeFinal));
+        }
+    }
+    // Handing in ends the duty, so what is left has no date.
+    tasks.extend(filing::find_progress(ctx, poll)?.and_then(|(_, wait)| match wait {
+        FilingWait::Answer => Some(words::RECORD_ANSWER.build()),
+        FilingWait::Correction => Some(words::CORRECT_FILING.build()),
+        FilingWait::LastStep => (poll.phase() == Phase::Final).then(|| words::RECORD_FILING.build().with_step(StepAction::File)),
+    }));
+    let awaits_offices = facts.duties.iter().any(|open_duty| matches!(open_duty.duty, Duty::FirstMeeting | Duty::EnterOffices));
+    if let Some(filing_task) = find_filing_task(poll, facts.duties, facts.today) {
+        if poll.phase() == Phase::Final && !awaits_offices && review::find_officer_concern(ctx, poll)?.is_some() {
+            tasks.push(Task { due: filing_task.due, law: filing_task.law.clone(), ..words::UPLOAD_OFFICERS.build() });
+        }
+        tasks.push(filing_task);
+    }
+    Ok(tasks)
+}
