@@ -276,7 +276,7 @@ itOnBothEngines('a petition that reaches 20 % by area and not by people', async 
   await chair.getByLabel('选票上怎么问').waitFor();
   await shoot(chair, 'petition-poll');
   expect(await chair.locator('textarea').first().inputValue()).toBe(`业主 6 人于2026年3月2日递交联名，提议召开业主大会临时会议。联名的内容：${DEMAND}`);
-  expect(await chair.getByLabel('选票上怎么问').inputValue()).toBe(`是否同意联名的提议：${DEMAND.slice(0, -1)}`);
+  expect(await chair.getByLabel('选票上怎么问').inputValue()).toBe('是否审计');
   await chair.getByLabel('选票上怎么问').fill('是否动用维修资金修屋顶');
   await tap(chair, '选这一类');
   expect(await chair.getByLabel('这是哪一类事？').inputValue()).toBe('use_of_fund');

@@ -22,7 +22,7 @@ import TemplateForm from '../next-vote/TemplateForm.vue';
 import TemplateList from '../next-vote/TemplateList.vue';
 import { fillIn, TEMPLATES, type Template } from '../next-vote/templates.ts';
 import { findFreeTitle, nameVote, T as NEXT } from '../next-vote/words.ts';
-import { draftQuestion, T as PETITION } from '../petitions/words.ts';
+import { findQuestion, T as PETITION } from '../petitions/words.ts';
 import { listPolls } from '../polls.ts';
 import { session } from '../session.ts';
 import { tell } from '../told.ts';
@@ -33,6 +33,7 @@ import HelperFields from './HelperFields.vue';
 import { MODELS } from './models.ts';
 import PollForm from './PollForm.vue';
 import { bodyOf, emptyPoll, firstAssembly, newChoice, newQuestion, type PollText } from './questions.ts';
+import { guessSubject } from './subjects.ts';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
@@ -89,8 +90,9 @@ function begin(usual: Convener, text: Partial<PollText> = {}): void {
 const lead = takeFollowUp('poll');
 // Whoever comes from the same petition again goes on with what they began.
 if (lead && !(own.fields.begun && lead.petition?.id === own.fields.petition)) {
-  const wording = lead.petition?.text ? draftQuestion(lead.petition.text) : { title: lead.text ? '' : lead.title };
-  const questions = [...own.fields.questions, { ...newQuestion('other_major', own.fields.questions), ...wording }];
+  const asked = findQuestion(lead.petition?.text ?? '');
+  const question = { ...newQuestion(guessSubject(asked) ?? 'other_major', own.fields.questions), title: lead.text ? asked : lead.title };
+  const questions = [...own.fields.questions, question];
   // What somebody has begun to write here stays, and the issue becomes one more question.
   if (own.fields.begun) own.fields.questions = questions;
   else begin('owners_committee', { title: titleFor(said(lead.title, lead.title)), questions: questions.slice(-1) });

@@ -31,10 +31,9 @@ export const T = {
   newPoll: said('新建表决', 'New poll'),
   callAssembly: said('按这份联名新建表决', 'Begin a poll on this petition'),
   toCancelled: said('重新发起第一步：看上次的表决', 'To begin again, first see the cancelled vote'),
-  longDemand: said('是否同意联名的提议（全文见说明）', 'Do you agree with the petition (see the text)'),
   checkQuestion: said(
-    '这次表决是按联名发起的。请核对每个问题：要是一句能回答“同意”或“反对”的话，照抄的联名原话多半要改；再选对是哪一类事。',
-    'This vote answers a petition. Check that each question can be answered with for or against: the petition’s own words mostly need rewording. Then choose its kind of matter.',
+    '请对照联名的内容（在“说明”里），写好或核对选票上的问题，再选对是哪一类事。',
+    'Write or check the ballot’s question against the petition, which is quoted in the text. Then choose its kind of matter.',
   ),
   toPoll: said('已经新建了表决，看进度', 'See the poll that answers it'),
   extraordinaryAssembly: said('临时会议', 'Extraordinary assembly'),
@@ -71,15 +70,10 @@ export const citePetition = ({ handed_in_at: at = '', signers = 0, text }: Petit
   said(`业主 ${people(signers).zh}于${day(at).zh}递交联名，提议召开业主大会临时会议。联名的内容：${text}`, `Owners have petitioned for this assembly: ${text}`)
     .zh;
 
-/** A longer demand is no question for a ballot, and stands only in the question's text. */
-const MAX_QUOTED_DEMAND = 60;
+const WHETHER = said('是否', 'whether');
 
-/** A first wording of the question that a petition asks for. Like the ballot, it is Chinese. */
-export function draftQuestion(demand: string): { title: string; text: string } {
-  const line = demand
-    .trim()
-    .replace(/\s+/g, ' ')
-    .replace(/[。！？.!?]+$/, '');
-  const title = line.length > MAX_QUOTED_DEMAND ? T.longDemand : said(`是否同意联名的提议：${line}`, `Do you agree with the petition: ${line}`);
-  return { title: title.zh, text: demand };
+/** The question that a petition's demand contains, if it has exactly one. A demand as a whole cannot be answered with for or against. */
+export function findQuestion(demand: string): string {
+  const [question = '', ...others] = demand.match(new RegExp(`${WHETHER.zh}[^，。；！？,;!?\\n]+`, 'g')) ?? [];
+  return others.length === 0 ? question.trim() : '';
 }
