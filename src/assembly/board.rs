@@ -260,7 +260,8 @@ impl Content {
     pub(crate) fn to_notice(&self, remarks: Vec<String>) -> Notice {
         let mut lines = remarks;
         lines.extend(self.corrects.map(|number| format!("本公告更正第 {number} 号公告，以本公告为准。")));
-        lines.extend(self.period.map(|Window { from, until }| format!("期间：{}至{}。", spoken(from), spoken(until))));
+        let label = if self.link.as_deref() == Some("committee") { "公示期" } else { "期间" };
+        lines.extend(self.period.map(|Window { from, until }| format!("{label}：{}至{}。", spoken(from), spoken(until))));
         if let Some(Accounts { opening, income, spent, closing }) = self.accounts {
             let figures = [
                 format!("期初余额：{} 元", Balance(opening)),

@@ -21,7 +21,10 @@ fn list_members(term: &Term) -> String {
 
 pub(crate) fn describe_members(term: &Term) -> (String, String) {
     let (from, until) = (spoken(term.starts_on), spoken(term.ends_on));
-    let text = format!("本届业主委员会任期自{from}至{until}，设委员 {} 名。成员和分工如下。\n{}", term.seats, list_members(term));
+    let (seats, sitting) = (term.seats, term.sitting().count());
+    let vacancy = if sitting < usize::from(seats) { format!("，现有 {sitting} 名") } else { String::new() };
+    let text =
+        format!("本届业主委员会任期自{from}至{until}，设委员 {seats} 名{vacancy}。成员和分工如下。\n{}", list_members(term));
     ("业主委员会成员和分工公告".to_owned(), text)
 }
 

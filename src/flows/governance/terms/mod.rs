@@ -23,10 +23,13 @@ pub(crate) use sales::compare_with_roll;
 
 use crate::assembly::board::{EntryKind, Origin};
 use crate::assembly::notice::Window;
-use crate::assembly::plan::add_days;
+use crate::assembly::plan::Planner;
+use crate::election::rules::{DayUnit, Period};
 use crate::flows::accounts::committee::load_law_and_today;
+use crate::flows::accounts::estate_rules;
 use crate::flows::governance::board::{self, NewEntry};
-use crate::flows::{Context, Result, ResultExt as _};
+use crate::flows::{Context, Error, Result, ResultExt as _};
+use crate::store::accounts::community;
 
 /// A notice about the committee.
 struct Announcement {
@@ -41,7 +44,11 @@ struct Announcement {
 fn post_announcement(ctx: &mut Context<'_>, community: &str, actor: Option<&str>, announcement: Announcement) -> Result<String> {
     let Announcement { title_and_text: (title, text), days, corrects } = announcement;
     let (_, today) = load_law_and_today(ctx, community)?;
-    let until = add_days(today, days.into()).or_fault("a day beyond the calendar")?;
+    let estate = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
+    let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &estate.rules)?)?;
+    // Like a poll's periods, it does not end on a rest day (民法典 203).
+    let until = Planner::new(rules.rules()).last_day(today, Period { count: days, unit: DayUnit::Days });
+    let until = until.or_fault("a day beyond the calendar")?;
     // An entry can be corrected only once, and the staff may already have corrected this one manually.
     let corrects = match corrects {
         Some(id) => board::find_correction(ctx, &id)?.is_none().then_some(id),

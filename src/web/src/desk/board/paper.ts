@@ -8,7 +8,7 @@ import type { NoticePart } from '../../base/notice.ts';
 import { withRelay, type Enterer } from '../../base/relay.ts';
 import { describeExcess } from '../../base/settlement.ts';
 
-export type EntryText = Pick<Schema<'BoardContent'>, 'title' | 'text' | 'signature' | 'date' | 'settlement'> &
+export type EntryText = Pick<Schema<'BoardContent'>, 'title' | 'text' | 'signature' | 'date' | 'settlement' | 'link'> &
   Pick<Schema<'NewBoardEntry'>, 'period' | 'accounts'>;
 
 /** The words between the estate's name and the signer's name (`src/assembly/convener.rs`). */
@@ -24,10 +24,11 @@ export function toSignature(signer: Convener, estate: string, street: string, re
 }
 
 /** The figures, followed by the text. */
-export function toMatter({ text, period, accounts, settlement }: Omit<EntryText, 'title' | 'signature' | 'date'>): string {
+export function toMatter({ text, period, link, accounts, settlement }: Omit<EntryText, 'title' | 'signature' | 'date'>): string {
+  const days = period ? describePeriod(period).zh : '';
   const excess = settlement && describeExcess(settlement);
   const lines = [
-    ...(period ? [said(`期间：${describePeriod(period).zh}。`, 'the period')] : []),
+    ...(period ? [link === 'committee' ? said(`公示期：${days}。`, 'on display') : said(`期间：${days}。`, 'the period')] : []),
     ...(accounts ? ACCOUNT_FIGURES.map(([figure, name]) => said(`${name.zh}：${money(accounts[figure]).zh}`, 'a figure')) : []),
     ...(settlement
       ? [
