@@ -249,7 +249,9 @@ fn time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String
         ),
         Kind::Counting => {
             let ends = course.ends().and_then(|at| end(calendar, at)).unwrap_or_else(|| GAP.into());
-            format!("投票 {ends} 截止，开箱时间：{GAP}。")
+            // The tellers' task begins when the voting ends. Only at midnight does somebody have to choose a later hour.
+            let opening = if ends.ends_with("24:00") { GAP } else { "截止后随即开箱" };
+            format!("投票 {ends} 截止，开箱时间：{opening}。")
         }
         _ => GAP.into(),
     }

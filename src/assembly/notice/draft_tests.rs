@@ -51,6 +51,10 @@ impl World {
     }
 
     fn announced_from(opens: &str) -> Self {
+        Self::announced_for(opens, "2026-05-11T00:00:00+08:00")
+    }
+
+    fn announced_for(opens: &str, closes: &str) -> Self {
         let mut world = Self::new();
         let roll = Digest::of(b"roll");
         world.act("2026-03-02T10:00:00+08:00", Action::PublishRoll { roll, waiting_rows: 0 });
@@ -59,7 +63,7 @@ impl World {
             frozen_roll: Some(roll),
             objections: Objections::default(),
             opens: time(opens),
-            closes: time("2026-05-11T00:00:00+08:00"),
+            closes: time(closes),
         };
         world.act("2026-04-01T10:00:00+08:00", announce);
         world
@@ -141,6 +145,15 @@ fn the_call_for_a_by_election_says_that_it_is_one() {
         world.package.items = vec![Item::Committee(item)];
         let call = draft(Kind::CallForCandidates, &world.facts()).unwrap();
         assert!(part(&call, Part::Matter).starts_with(opening), "{call:?}");
+    }
+}
+
+#[test]
+fn the_boxes_are_opened_at_once_unless_the_voting_ends_at_midnight() {
+    let by_day = World::announced_for("2026-04-20T09:00:00+08:00", "2026-05-10T17:00:00+08:00");
+    for (world, opening) in [(by_day, "截止后随即开箱"), (World::announced(), GAP)] {
+        let notice = draft(Kind::Counting, &world.facts()).unwrap();
+        assert!(part(&notice, Part::TimeWindow).ends_with(&format!("开箱时间：{opening}。")), "{notice:?}");
     }
 }
 

@@ -327,7 +327,10 @@ pub(super) const CALL_TELLERS: Template = Template {
     stakes: Stakes::Vote,
     wording: Wording {
         title: ["请计票人清点纸质选票", "Have the tellers count the paper ballots"],
-        hint: ["请通知他们用自己的账号登录", "Ask them to sign in with their own accounts"],
+        hint: [
+            "按《开箱计票公告》上的时间开箱；请他们用自己的账号登录",
+            "Open the boxes at the hour that the notice names. They sign in with their own accounts",
+        ],
         button: ["看计票进展", "Follow the count"],
         screen: Screen::Poll("count"),
     },

@@ -37,7 +37,7 @@ const KNOWN: readonly (Gap & { readonly after: Said })[] = [
     key: 'opening',
     after: said('开箱时间：', 'opening'),
     label: said('什么时候开箱', 'When the boxes are opened'),
-    example: said('例：6月30日上午9点', 'Day and hour'),
+    example: said('写上哪天几点，要在投票截止以后。', 'Day and hour, after the end of the voting'),
   },
   { key: 'filed', after: said('已于', 'filed'), label: said('哪天备案的', 'When it was filed'), example: DAY },
   { key: 'office', after: said('向', 'office'), label: said('向哪个单位备案的', 'With which office it was filed') },

@@ -88,8 +88,8 @@ export const T = {
   taking: said('收回的信封', 'envelopes that came back'),
   handing: said('交给业主的票', 'papers handed to owners'),
   sameHand: said(
-    '这张票是您印的或您交给业主的，要另一个人来收。如果现在是把票交给业主，请把上面的“现在登记”改成“交给业主的票”，再扫一次。',
-    'You printed this paper or handed it out, so another person has to take it in. If you are handing it out now, choose “papers handed to owners” above and scan it again.',
+    '这张票记在您名下发出（没有登记交给业主的，算印票的人），要另一个人来收。如果现在是把票交给业主，请把上面的“现在登记”改成“交给业主的票”，再扫一次。',
+    'This paper is on record as handed out by you (without a record, whoever printed it counts), so another person has to take it in. If you are handing it out now, choose “papers handed to owners” above and scan it again.',
   ),
   envelope: said('下一个信封', 'The next envelope is'),
   scan: said('扫信封上的码，或输入编号后按回车', 'Scan the envelope, or type its serial and press Enter'),
@@ -241,8 +241,8 @@ export const BOXES = {
   none: said('计票人还没有登记开箱。', 'The tellers have not recorded it yet.'),
   time: said('开箱时间', 'Opened'),
   asFound: said(
-    '时间先填的是现在，请改成打开票箱的时间。封条照打开以前看到的填。',
-    'The present time is filled in; change it to when the boxes were opened. Describe the seals as they were before that.',
+    '请到《开箱计票公告》上的时间再开箱。时间先填的是现在，请改成打开票箱的时间。封条照打开以前看到的填。',
+    'Open the boxes at the hour that the notice names. The present time is filled in; change it to when the boxes were opened. Describe the seals as they were before that.',
   ),
   place: said('开箱地点', 'Place'),
   which: said('哪几个票箱', 'Which boxes'),
