@@ -6,6 +6,7 @@ use crate::api::routes::voting::filing::sheets::cover::format_decrypting_trustee
 use crate::api::routes::voting::filing::sheets::result::{format_weight, read_tie_break, split_sentences};
 use crate::api::routes::voting::filing::sheets::{Report, SheetContext};
 use crate::api::views::MANDATE_KIND_LABELS;
+use crate::assembly::course::{LegalPeriod, PeriodDates};
 use crate::assembly::list::table::label_unit;
 use crate::election::language::Text;
 use crate::election::paper::Serials;
@@ -17,6 +18,19 @@ use crate::flows::{Context, Error};
 use crate::store::voting::mandate::MandateKind;
 use crate::store::voting::poll_step::StepAction;
 
+const DISPLAY_PERIODS: [LegalPeriod; 4] =
+    [LegalPeriod::Roll, LegalPeriod::Candidates, LegalPeriod::Notice, LegalPeriod::ResultComment];
+
+/// A period begins later than its step if its notice was hung later, so the steps alone do not show it.
+fn list_display_periods(source: &SheetContext<'_>) -> Vec<String> {
+    let describe = |PeriodDates { period, began, ends }| {
+        let (_, end) = ends.ok().filter(|_| DISPLAY_PERIODS.contains(&period) && !source.poll.lacks_photos(period))?;
+        Some(format!("{}：{}至{}。", period.names()[0], source.format_date(began), source.format_date(end.saturating_sub(1))))
+    };
+    let periods: String = source.poll.timetable().into_iter().filter_map(describe).collect();
+    Vec::from_iter((!periods.is_empty()).then(|| format!("按规则应有的{periods}")))
+}
+
 /// Builds the minutes and decisions (会议记录和决定).
 pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
     let (mut report, poll) = (Report::new("会议记录和决定"), source.poll);
@@ -27,8 +41,9 @@ pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<
     report.add_heading("一、经过");
     if let Some((meeting, ends)) = poll.course.announced().zip(poll.course.ends()) {
         let [opens, ends] = [meeting.opens, ends].map(|at| source.format_time(at));
-        report
-            .add_text(format!("会议公告写明 {opens} 开始投票；投票到 {ends} 为止。下表是各步办理的时间；公示期从公告贴好算起。"));
+        report.add_text(format!(
+            "会议公告写明 {opens} 开始投票；投票到 {ends} 为止。下表是各步在网上办理的时间；公示期从公告贴好算起。"
+        ));
     }
     let steps = polls::list_steps(ctx, poll, -1, i64::MAX)?;
     let has_reasons = steps.iter().any(|step| step.reason.is_some() || step.override_reason.is_some());
@@ -46,6 +61,7 @@ pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<
         [Cell::Time(at), label, Cell::Text(reasons.join("\n"))].into_iter().take(columns.len()).collect::<Vec<_>>()
     });
     report.add_table(columns, rows.collect());
+    report.add_notes(list_display_periods(source));
     report.add_heading("二、参加情况");
     let turnout = figures.participation;
     let channels = [("网上自己投票", turnout.electronic), ("网上经帮扶投票", turnout.assisted), ("纸质选票", turnout.paper)];

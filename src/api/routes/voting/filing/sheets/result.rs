@@ -209,7 +209,11 @@ pub(super) fn build_adopted_rules(
             )]);
             let draft_title = format!("{}（草案）\n", rules_title(subject));
             report.add_heading(format!("{}{}", source.community, rules_title(subject)));
-            report.add_text(matter.text.strip_prefix(draft_title.as_str()).unwrap_or(matter.text.as_str()));
+            let text = matter.text.strip_prefix(draft_title.as_str()).unwrap_or(matter.text.as_str());
+            // After a paragraph that began on an earlier page, Chromium cuts through the seal instead of carrying lines over.
+            for line in text.lines().filter(|line| !line.trim().is_empty()) {
+                report.add_text(line);
+            }
         }
     }
     Ok(report.map(|report| report.with_signatures(&["业主委员会主任"])))
