@@ -64,6 +64,9 @@ const shortTitle = (title: string, estate: string): string => (title.startsWith(
           <td class="due">
             <template v-if="status.line">
               <RouterLink :to="status.line.to">{{ say(status.line.task.title) }}</RouterLink>
+              <small v-if="status.line.task.about && otherPolls.some(({ id }) => id === status.line?.task.poll)" lang="zh-CN">{{
+                shortTitle(status.line.task.about, name)
+              }}</small>
               <small
                 >{{ status.line.task.due && say(dayNamed(status.line.task.due)) }}
                 <RouterLink v-if="tasks.length > 1" to="/" :aria-current="undefined" @click="choosePlace(community, poll?.id)">{{

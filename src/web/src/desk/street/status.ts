@@ -46,7 +46,9 @@ const WORRIES: Readonly<Record<string, Said>> = {
 
 export function describeStatus({ community, tasks, poll, chair_invited: isChairInvited }: EstateRow): Status {
   const lines = tasks.map((task) => toLine(task, community));
-  const late = lines.find(({ tone }) => tone === 'bad');
+  const urgent = lines.filter(({ tone }) => tone === 'bad');
+  // As on 今天, the office's own task comes first.
+  const late = urgent.find(({ task }) => task.mine) ?? urgent[0];
   if (late) return { tone: 'bad', icon: CircleAlert, tag: late.task.when ?? said('已逾期', 'overdue'), line: late };
   const own = lines.find(({ task }) => task.mine && !(task.kind === 'chair_missing' && isChairInvited));
   if (own) return { tone: 'warn', icon: Clock, tag: said('等您办理', 'waits for you'), line: own };

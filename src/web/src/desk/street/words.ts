@@ -75,4 +75,5 @@ export const T = {
   unassignEstate: said('划出', 'Take out'),
 } satisfies Record<string, Said>;
 
-export const countFurther = (tasks: number): Said => said(`另有 ${tasks} 件`, `${tasks} more`);
+/** The overview has only a part of an estate's tasks. */
+export const countFurther = (tasks: number): Said => said(`至少还有 ${tasks} 件`, `at least ${tasks} more`);
