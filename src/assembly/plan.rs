@@ -169,6 +169,11 @@ impl<'r> Planner<'r> {
         add_days(self.last_day(posted, self.rules.notice_days.value)?, 1)
     }
 
+    /// The holiday that lengthens the notice period of a meeting that is announced on this day.
+    pub(crate) fn find_notice_holiday(&self, announced: Date) -> Option<&Holiday> {
+        self.calendar().find_delaying_holiday(add_days(announced, POSTING_DAYS).ok()?, self.rules.notice_days.value)
+    }
+
     /// The last day on which a state can be reached, and its notice put up, if the voting is to begin by its petition's limit.
     /// `None` without a petition, and for the states from the voting on.
     pub(crate) fn find_petition_day(&self, phase: Phase, history: &History) -> Result<Option<Date>, CalendarFault> {

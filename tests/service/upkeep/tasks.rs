@@ -250,6 +250,7 @@ fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
     let overdue = read_list(&poll.chair, &community);
     assert!(overdue["polls"][0]["note"]["zh"].as_str().unwrap().ends_with("开始投票，现在还没有开始"), "{overdue}");
     assert!(find_task(&overdue, "name_trustees")["details"].to_string().contains("原定的开始时间已经过了"), "{overdue}");
+    assert!(find_task(&overdue, "name_trustees")["details"].to_string().contains("剩下的时间不到规定的"), "{overdue}");
     assert_eq!((read_marks(), list_kinds(&overdue).contains(&"cancel_lapsed")), ([false; 3], false));
     // From the same minute on for the owners and for the staff.
     poll.wait(server, 660);
@@ -522,7 +523,21 @@ fn the_last_deputy_is_replaced_and_a_coming_meeting_is_under_way(server: &Server
     assert_eq!(read_list(&chair, &community)["meetings"], json!([]));
 }
 
+fn a_notice_about_the_committee_is_on_display_until_a_working_day(server: &Server) {
+    let operator = server.operator();
+    let community = operator.founds("湖光小区");
+    let mut chair = operator.brings(&community, "chair");
+    // Saturday, 7 March.
+    wait_days(server, &mut chair, 5);
+    enter_resignation(server, &chair, &community, 0);
+    let board = format!("/api/v1/communities/{community}/board");
+    let newest = chair.get(&board).ok(200)["items"][0]["id"].take();
+    let sheet = chair.get(&format!("{board}/{}/print", newest.as_str().unwrap())).text;
+    assert!(sheet.contains("公示期：2026年3月7日至2026年3月16日。"), "{sheet}");
+}
+
 stories!(
+    a_notice_about_the_committee_is_on_display_until_a_working_day,
     objections_have_the_last_day_on_which_they_delay_nothing,
     the_owners_are_told_when_a_public_poll_is_cancelled,
     the_last_deputy_is_replaced_and_a_coming_meeting_is_under_way,

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use crate::stories;
 use crate::support::election::{Election, Nominee, form, id_number, next_code, roll};
 use crate::support::server::{Person, Server};
+use crate::upkeep::tasks::{find_task, read_list};
 use crate::voting::notices::{begun, encoded, filled, froze, seen};
 use crate::voting::opening::{Announced, BOARDS, TRUSTEES};
 use crate::voting::polls::{DAY, ROLL, Stage, election, matter, rfc3339, time};
@@ -86,7 +87,15 @@ fn a_missed_notice_and_an_overlap_stay_in_sight_up_to_the_filing(server: &Server
     stage.wait_until(stage.now() + 4 * DAY);
     assert_eq!(list_warnings(&road(&stage)), ["notice_unposted roll !", "notice_unposted meeting !"]);
     post(&stage.chair, &notice, &BOARDS);
+    // The staff learn at once that the voting will not begin by itself, not only when all is locked.
+    let read_mentions = |stage: &Stage<'_>| {
+        let list = read_list(&stage.chair, &stage.community);
+        [&list["polls"][0]["note"], &find_task(&list, "name_trustees")["details"]]
+            .map(|text| text.to_string().contains("公告贴晚了"))
+    };
+    assert_eq!(read_mentions(&stage), [true; 2]);
     stage.step("open", &json!({ "override_reasons": { "notice": "照片晚了" } })).ok(200);
+    assert_eq!(read_mentions(&stage), [false; 2]);
     let late = road(&stage);
     assert_eq!(list_warnings(&late), ["notice_unposted roll !", "periods_overlap meeting !"]);
     let tasks = stage.chair.get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"].to_string();

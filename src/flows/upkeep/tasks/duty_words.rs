@@ -10,7 +10,7 @@ pub(super) const TICK: Text = ["标为已办", "Mark as done"];
 const TERM: Screen = Screen::Estate("term");
 /// An election takes longer than the duty allows, so the duty ends once the poll is public.
 const ELECTION_HINT: Text =
-    ["公示了名册，这件事就算办了；投票另有日期", "Publishing the roll fulfils this; voting follows its own dates"];
+    ["期限内要新建选举，并为它公布名册；投票另有日期", "By then, set up the election and publish its roll; voting comes later"];
 
 /// `{}` in a title stands for the duty's `about`, and `ID` in a screen for its subject.
 pub(super) const fn describe_duty(duty: Duty) -> Wording {

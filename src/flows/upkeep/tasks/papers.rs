@@ -4,7 +4,7 @@ use crate::assembly::course::Phase;
 use crate::flows::accounts::roles::Role;
 use crate::flows::upkeep::tasks::poll_words as words;
 use crate::flows::upkeep::tasks::polls::{PollFacts, find_readiness_day, urge_during_voting};
-use crate::flows::upkeep::tasks::task::Task;
+use crate::flows::upkeep::tasks::task::{Stakes, Task};
 use crate::flows::voting::filing;
 use crate::flows::voting::polls::Poll;
 use crate::flows::{Context, Result, Right};
@@ -19,7 +19,12 @@ pub(super) fn find_paper_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
         _ => return Ok(None),
     };
     let is_due = opening::is_prepared(ctx.conn, id)? && paper::count(ctx.conn, id)? == 0;
-    Ok(find_readiness_day(poll)?.filter(|_| is_due).map(|day| urge_during_voting(template.build().with_due(Some(day)), poll)))
+    let task = template.build();
+    // A suggestion stands among what is in no hurry, so it urges nobody.
+    if task.stakes == Stakes::Nothing && poll.phase() == Phase::Open {
+        return Ok(is_due.then_some(task));
+    }
+    Ok(find_readiness_day(poll)?.filter(|_| is_due).map(|day| urge_during_voting(task.with_due(Some(day)), poll)))
 }
 
 /// The end of the envelopes' entry is no day to wait for, since the count stands still until then. So it is no task's date.

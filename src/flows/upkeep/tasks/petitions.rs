@@ -24,15 +24,19 @@ pub(super) struct PetitionPlan {
     voting_day: Date,
     /// The last day for the poll's next step and its notice.
     step_day: Date,
+    /// The name of the holiday that lengthens the meeting's notice period.
+    holiday: Option<String>,
 }
 
 impl PetitionPlan {
     /// `None` unless there is a petition, and its days are within the calendar.
     fn new(planner: &Planner<'_>, history: &History, next: Phase) -> Option<Self> {
         let limit = history.petition_limit?;
-        let voting_day = planner.plan(history).ok()?.into_iter().find(|stage| stage.phase == Phase::Open)?.from;
+        let stages = planner.plan(history).ok()?;
+        let find_day = |phase| stages.iter().find(|stage| stage.phase == phase).map(|stage| stage.from);
+        let (voting_day, holiday) = (find_day(Phase::Open)?, planner.find_notice_holiday(find_day(Phase::Announced)?));
         let step_day = planner.find_petition_day(next, history).ok()??;
-        Some(Self { today: history.today, limit, voting_day, step_day })
+        Some(Self { today: history.today, limit, voting_day, step_day, holiday: holiday.map(|holiday| holiday.name.clone()) })
     }
 
     /// `None` once the voting is announced, because its days are fixed then.
@@ -83,9 +87,10 @@ impl PetitionPlan {
                 ),
             ];
         }
+        let rest = self.holiday.as_deref().unwrap_or("节假日");
         [
             format!(
-                "已经赶不上业主联名的期限（{limit_zh}开始投票）。现在办，留出贴公告的时间、遇周末和节假日顺延，预计{voting_zh}开始投票。"
+                "已经赶不上业主联名的期限（{limit_zh}开始投票）。现在办，留出贴公告的时间、遇周末和{rest}顺延，预计{voting_zh}开始投票。"
             ),
             format!(
                 "Voting can no longer begin by {limit_en}, the petition's limit. With time for posting, weekends and holidays, it will begin on about {voting_en}."

@@ -4,13 +4,16 @@ use jiff::civil::Date;
 
 use crate::assembly::course::{CourseRefusal, LegalPeriod, Phase};
 use crate::assembly::duties::Duty;
+use crate::election::language::Text;
+use crate::election::package::Scope;
+use crate::election::time::DAY_MS;
 use crate::flows::accounts::roles::Role;
 use crate::flows::governance::duties::OpenDuty;
 use crate::flows::owners::rolls::{self, overlaps};
 use crate::flows::upkeep::tasks::backlogs::BacklogKind;
 use crate::flows::upkeep::tasks::papers::warn_of_envelopes;
 use crate::flows::upkeep::tasks::polls::{
-    PollFacts, find_duty, find_eve_of_voting, find_question_task, find_readiness_day, urge_during_voting,
+    PollFacts, find_duty, find_eve_of_voting, find_last_day, find_question_task, find_readiness_day, urge_during_voting,
 };
 use crate::flows::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
 use crate::flows::upkeep::tasks::{days, describe_duty, poll_words as words};
@@ -118,12 +121,14 @@ pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Milli
     let mut templates = in_order.into_iter().filter(|(refusal, _)| missing.contains(refusal)).map(|(_, template)| template);
     let Some(template) = templates.next() else { return Ok(None) };
     let mut task = template.build().with_due(find_eve_of_voting(poll)?);
+    task.details.extend(describe_late_notice(poll, now)?);
     if poll.course.announced().is_some_and(|meeting| meeting.opens <= now) {
         let words = [
             "原定的开始时间已经过了。办完剩下的几步才能开始投票，截止时间不会因此推后。",
             "The voting was to have begun. It can once the remaining steps are done, but its end does not move.",
         ];
         task.details.push(words.map(str::to_owned));
+        task.details.extend(describe_last_start(poll, now)?);
     } else if templates.next().is_some() {
         let words = [
             "后面还有几步，都要在这一天以前办完，请早点开始。",
@@ -132,6 +137,34 @@ pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Milli
         task.details.push(words.map(str::to_owned));
     }
     Ok(Some(task))
+}
+
+/// The decision about a late notice is a task only once everything is locked, but has to be known before.
+fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Text<String>>> {
+    let Some(end) = poll.late_notice_end() else { return Ok(None) };
+    let words = [
+        "会议公告贴晚了，公告期到{}才满，投票不会自动开始。全部锁定以后，可以等期满再开始，或者公开写明理由、提前开始。",
+        "The notice was hung late and has to hang until {}, so the voting will not begin by itself. Once all is locked, begin it after that day, or earlier with a public reason.",
+    ];
+    Ok(Some(days::fill_day(words, find_last_day(poll, end)?, polls::local_day(poll, now)?)))
+}
+
+/// A voting that begins late still has to last the least number of days.
+fn describe_last_start(poll: &Poll, now: Millis) -> Result<Option<Text<String>>> {
+    let (Some(meeting), rules) = (poll.course.announced(), poll.rules.rules()) else { return Ok(None) };
+    let min = rules.vote_window_days.value.min;
+    let last_start = meeting.closes.saturating_sub(i64::from(min).saturating_mul(DAY_MS));
+    if last_start < now {
+        return Ok(Some([
+            format!("剩下的时间不到规定的 {min} 天：仍要开始的，须公开写明理由；也可以取消，重新发起。"),
+            format!(
+                "Less than the required {min} days are left. To begin needs a public reason; you can also cancel and begin again."
+            ),
+        ]));
+    }
+    Ok(rules.calendar.value.end_in_words(last_start).ok().map(|[zh, en]| {
+        [format!("最晚 {zh} 开始，才够规定的 {min} 天。"), format!("It has to begin by {en} to last the required {min} days.")]
+    }))
 }
 
 fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>> {
@@ -148,7 +181,8 @@ fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>>
     }
     let can_be_waived =
         is_unposted || matches!(refusal, Refusal::Course(CourseRefusal::PeriodRuns { .. } | CourseRefusal::Calendar(_)));
-    let task = words::DECIDE_OPENING.build().with_due(find_eve_of_voting(poll)?);
+    let mut task = words::DECIDE_OPENING.build().with_due(find_eve_of_voting(poll)?);
+    task.details.extend(describe_late_notice(poll, now)?);
     let hint = explanation.as_ref().map_or_else(|| task.hint.clone(), |explanation| explanation.messages.clone());
     Ok(Some(Task { hint, step: can_be_waived.then_some(StepAction::Open), ..task }))
 }
@@ -197,7 +231,14 @@ fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
 /// The task to publish a result that is counted.
 pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<Task> {
     let deadline = find_duty(duties, poll, &[Duty::PostResult]).map(|open_duty| &open_duty.due);
-    let task = words::PUBLISH_RESULT.build().with_step(StepAction::PublishResult).with_deadline(deadline);
+    let mut task = words::PUBLISH_RESULT.build().with_step(StepAction::PublishResult).with_deadline(deadline);
+    if poll.election().is_some_and(|election| election.scope == Scope::Whole) {
+        let words = [
+            "选出了业委会的，公布以后还要开会推选主任；那个期限从计票当天算起，请早点公布。",
+            "An elected committee then has to meet and choose its director. That time runs from the count, so publish soon.",
+        ];
+        task.details.push(words.map(str::to_owned));
+    }
     (poll.phase() == Phase::Counted).then_some(task)
 }
 

@@ -118,6 +118,11 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
         Some(day) if phase == Phase::Announced && day < today => {
             fill_day(["原定{}开始投票，现在还没有开始", "The voting was to begin on {}, and has not"], day, today)
         }
+        Some(day) if poll.late_notice_end().is_some() => fill_day(
+            ["原定{}开始投票；公告贴晚了，不会自动开始", "Planned for {}; the notice was late, so it will not begin by itself"],
+            day,
+            today,
+        ),
         Some(day) => {
             let additions = [explain_period_end(poll), describe_petition_day(ctx, poll)?].into_iter().flatten();
             additions.fold(fill_day(dated, day, today), |[zh, en], [more_zh, more_en]| [zh + &more_zh, en + &more_en])

@@ -45,7 +45,7 @@ const state = computed(() => asked.value?.value.state ?? '');
 const changes = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
 const hangs = computed(() => asked.value?.value.candidates !== undefined && proposal.value?.differs === false);
 const standing = computed(() => asked.value?.value.items.flatMap((item) => (item.type === 'committee' ? item.candidates : [])) ?? []);
-const ends = computed(() => asked.value?.value.periods.find(({ period }) => period === 'candidates')?.ends);
+const ends = computed(() => asked.value?.value.periods.find(({ period, lacks_photos: lacksPhotos }) => period === 'candidates' && !lacksPhotos)?.ends);
 
 /** By strokes, with those moved whom the strokes do not tell apart. */
 const moved = ref<readonly Listed[]>();

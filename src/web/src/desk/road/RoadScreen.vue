@@ -3,7 +3,8 @@
 import { CircleAlert, Clock, Undo2 } from 'lucide';
 import { computed, ref } from 'vue';
 import { useRouter } from 'vue-router';
-import { ask } from '../../base/asked.ts';
+import type { Said } from '../../audit/said.ts';
+import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -57,6 +58,13 @@ const blockers = computed(() => {
   const shown = tasks.value.map(({ task }) => findRemovedBlocker(task, road.state));
   return road.next.blockers.filter(({ code }) => !shown.includes(code));
 });
+/** Until the photos are in, the service counts a period from the publication online, but nobody should rely on that day. */
+const awaitsPhotos = (period: string | undefined): boolean => asked.value?.poll.periods.some((own) => own.period === period && own.lacks_photos) ?? false;
+
+function describeBlocker({ code, period, words }: Schema<'NextStep'>['blockers'][number]): Said {
+  if (code === 'too_early' && asked.value?.road.next?.action === 'open') return T.notOpenYet;
+  return code === 'period_runs' && awaitsPhotos(period) ? T.periodAwaitsNotice : withShortDays(words);
+}
 /** The card of a task that is no part of the poll's road leaves the early step to the card of the blockers. */
 const earlyStep = computed(() => {
   if (!asked.value || !first.value || first.value.task.area === 'poll' || blockers.value.length === 0) return undefined;
@@ -155,8 +163,7 @@ async function done(): Promise<void> {
             <li v-for="(blocker, index) in blockers" :key="index">
               <span class="tile" :class="{ warn: !blocker.until }"><AppIcon :icon="blocker.until ? Clock : CircleAlert" /></span>
               <div class="grow"
-                >{{ say(blocker.code === 'too_early' && progress.road.next?.action === 'open' ? T.notOpenYet : withShortDays(blocker.words))
-                }}<p v-if="blocker.can_be_set_aside && !blocker.until">{{ say(T.asideFirst) }}</p
+                >{{ say(describeBlocker(blocker)) }}<p v-if="blocker.can_be_set_aside && !blocker.until">{{ say(T.asideFirst) }}</p
                 ><p v-else-if="blocker.code === 'trustees_missing'">{{ say(T.whoTrusteesAre) }}</p></div
               >
               <RouterLink v-if="remedy(blocker.code)" :to="remedy(blocker.code)!" class="small-button">{{ say(T.handle) }}</RouterLink>

@@ -40,7 +40,10 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Said | unde
   if (state === 'filed' && !brief && progress.road.plan.some((one) => one.state === 'final' && one.from > date)) return undefined;
   const named = short(nameDay(dayFrom(date)));
   if (stage?.provisional) return said(`暂定${named.zh}`, `${named.en}?`);
-  return state === 'filed' ? said(`${named.zh}前`, `by ${named.en}`) : aboutDay(named);
+  if (state !== 'filed') return aboutDay(named);
+  // The limit runs from the count, whose day is only expected until then.
+  const limit = said(`${named.zh}前`, `by ${named.en}`);
+  return isCounted(progress.road.state) ? limit : said(`约${limit.zh}`, `by about ${named.en}`);
 }
 
 const stops = computed(() => {

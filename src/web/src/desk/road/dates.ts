@@ -2,6 +2,7 @@
 import type { Phase } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
+import { hasLateNotice } from '../../base/late-notice.ts';
 import { serviceNow } from '../../base/service.ts';
 import { dayNamed } from '../calendar.ts';
 import { BEIJING, DAY } from '../local-time.ts';
@@ -140,7 +141,10 @@ export function listDates(poll: Schema<'Poll'>, road: Schema<'PollRoad'>, tasks:
     const [first, last] = [dayAt(poll.meeting.opens), lastDayBefore(closes)];
     spans.push({ kind: 'voting', first, last });
     const isDelayed = road.state === 'announced' && first < dayAt(serviceNow());
-    const name = isDelayed ? said('原定开始投票，还没有开始', 'Voting was to begin, and has not') : said('投票开始', 'Voting begins');
+    const ahead = hasLateNotice(poll)
+      ? said('原定开始投票；公告贴晚了，不会自动开始', 'Voting was to begin; the notice was late')
+      : said('投票开始', 'Voting begins');
+    const name = isDelayed ? said('原定开始投票，还没有开始', 'Voting was to begin, and has not') : ahead;
     milestones.push({ day: first, name, brief: said('投票', 'opens') });
     milestones.push({ day: last, name: said('投票截止', 'Voting ends'), brief: said('截止', 'closes') });
   }

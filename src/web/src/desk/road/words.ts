@@ -83,6 +83,10 @@ export const T = {
   next: said('下一步', 'Next step'),
   now: said('现在', 'Now'),
   notOpenYet: said('还没有到投票开始的时间。', 'It is not yet time for the voting to begin.'),
+  periodAwaitsNotice: said(
+    '公告还没有贴齐。贴好并传上照片以后，才知道公示期哪天满。',
+    'The notice is not up everywhere. The end of its period is known once all photos are in.',
+  ),
   missing: said('还差这些', 'Still missing'),
   handle: said('去处理', 'Go there'),
   beside: said('还有这些要做', 'There is also this to do'),
@@ -134,7 +138,7 @@ export const T = {
   noticeWhen: said('各项都填好以后，这里显示公告。', 'The notice appears here once everything is filled in.'),
   noticeGaps: said('补上标着【请填写】的地方。', 'Fill the marked gaps.'),
   allDates: said('全部日程', 'All dates'),
-  plannedDates: said('前一步晚了，预计的日子会顺延', 'expected days move when a step is late'),
+  plannedDates: said('预计的日子会随实际进度变动', 'expected days move with the actual progress'),
   howDaysCount: said(
     '公示期从贴好的第二天算起；它的最后一天是休息日的，顺延到下一个工作日。',
     'The day of posting is not counted, and a period that would end on a rest day ends on the next working day.',

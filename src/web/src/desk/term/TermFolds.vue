@@ -35,7 +35,7 @@ const RULE_NAMES = ['seat_ends', 'recall', 'after_term'] as const;
       </ul>
       <p>
         <RouterLink v-if="term.notice" class="button" :to="linkTo(`board/${term.notice}`, community)">{{ say(T.listNotice) }}</RouterLink>
-        <PrintButton :path="`/api/v1/communities/${community}/terms/${term.id}/hand-over/print`" :name="say(T.printHandOver)" />
+        <PrintButton :path="`/api/v1/communities/${community}/terms/${term.id}/hand-over/print`" :name="say(T.printFirstHandOver)" />
       </p>
     </FoldPart>
     <FoldPart :title="say(T.rules)" :icon="Scale">

@@ -166,6 +166,7 @@ export const T = {
   saveBundle: said('下载备案包', 'Download the bundle'),
   bundleName: said('备案包.zip', 'filing.zip'),
   signSheet: said('照着交接单逐项核对，双方签字。', 'Go through the sheet together, and both sign it.'),
+  printFirstHandOver: said('打印本届上任时的交接单', 'Print the hand-over sheet of this term’s beginning'),
   printHandOver: said('打印交接单', 'Print the hand-over sheet'),
   handedOver: said('交接完成了，谢谢您。', 'The hand-over is done. Thank you.'),
   doubtHint: said('可能是卖了房，也可能只是名册改了写法。请问过本人再选。', 'That may be a sale, or only another spelling. Ask the member before you choose.'),

@@ -27,7 +27,8 @@ function describePoll({ state, opens, closes, never_began: neverBegan }: EstateP
   }
   if (state === 'announced' && opens) {
     const { zh, en } = short(day(opens));
-    return said(`${zh}开始投票`, `Voting begins on ${en}`);
+    // A late notice or missing keys can delay it, which this list does not know.
+    return said(`定于${zh}投票，还没开始`, `Planned for ${en}, not open yet`);
   }
   return RUNNING_STATES[state];
 }

@@ -43,7 +43,7 @@ export const W = {
   sending: said('正在提交…', 'Sending…'),
   taken: said('报名已经收到', 'Your nomination is received'),
   photo: said('照片', 'Photo'),
-  photoHint: said('请拍一张正面、光线好的半身照，会印在选票上。', 'A clear picture of your face and shoulders, in good light. It is printed on the ballot.'),
+  photoHint: said('请拍一张正面、光线好的半身照，会登在候选人公示和手机选票上。', 'A clear picture of your face and shoulders, in good light. It goes on the poster and on the phone’s ballot.'),
   photoThere: said('照片已经收到', 'The photo is there'),
   reasons: said('没有通过的原因', 'Why it was not accepted'),
   stays: said('公告以后退出的，名字仍在选票上，公告栏会说明。', 'Whoever withdraws after the announcement stays on the ballot by name; the notice board says so.'),
