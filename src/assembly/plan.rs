@@ -252,7 +252,8 @@ impl<'r> Planner<'r> {
         let last = calendar.date_at(closes.saturating_sub(1))?;
         plan.earliest = calendar.date_at(opens)?;
         plan.add(Phase::Open, plan.begin(Phase::Open), None, Some(last));
-        plan.earliest = add_days(last, 1)?;
+        // The boxes are opened when the voting ends, and the filing's limit runs from that day.
+        plan.earliest = calendar.date_at(closes)?;
         let counted = plan.begin(Phase::Counted);
         plan.add(Phase::Counted, counted, None, None);
         plan.earliest = counted;

@@ -16,7 +16,7 @@ fn stage(plan: &[Stage], phase: Phase) -> Stage {
     *plan.iter().find(|stage| stage.phase == phase).unwrap()
 }
 
-/// Takes every step at 8:00 of its planned day, with each notice at its last board at 23:00, `late` days after its step.
+/// Takes every step at 8:00 of its planned day or when the voting ends, with each notice at its last board at 23:00, `late` days after its step.
 fn follow(set: &RuleSet, history: &History, plan: &[Stage], late: i64) -> Result<Course, CourseRefusal> {
     let (calendar, from) = (&set.rules().calendar.value, |phase| stage(plan, phase).from);
     let morning = |phase| calendar.end_of(from(phase)).unwrap() - 16 * HOUR_MS;
@@ -43,8 +43,8 @@ fn follow(set: &RuleSet, history: &History, plan: &[Stage], late: i64) -> Result
         chair(morning(Phase::Announced), Action::Announce { package, frozen_roll, objections, opens, closes }),
         by_itself(opens, Action::Open { opening: Some(opening), notice_since: Some(posted(Phase::Announced)) }),
         by_itself(closes, Action::Close),
-        chair(morning(Phase::Counted), count()),
-        chair(morning(Phase::Published), Action::PublishResult { certificate: digest("certificate") }),
+        chair(morning(Phase::Counted).max(closes), count()),
+        chair(morning(Phase::Published).max(closes), Action::PublishResult { certificate: digest("certificate") }),
         by_itself(morning(Phase::Final), Action::MakeFinal { objections }),
         chair(morning(Phase::Filed), Action::File),
     ]);
