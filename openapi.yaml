@@ -28486,6 +28486,9 @@ components:
           type: string
           format: date-time
           description: When the voting begins. Missing until the date is announced.
+        start_delayed:
+          type: boolean
+          description: Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
         state:
           type: string
           enum:
@@ -36328,7 +36331,7 @@ components:
         voting_day:
           type: string
           format: date
-          description: The announced first day of the voting of `answering_poll`. Missing if the voting has not begun at its time.
+          description: The first day of the voting of `answering_poll`, once it is announced. Missing while its start is delayed.
     PetitionChallenge:
       type: object
       description: The reply to a request for a code. It does not reveal whether a code was sent.
@@ -36961,6 +36964,9 @@ components:
         proposed_voting:
           $ref: '#/components/schemas/ProposedVoting'
           description: The voting dates that would be suggested if the meeting were announced today. Missing after the announcement.
+        start_delayed:
+          type: boolean
+          description: Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
         state:
           type: string
           description: The poll's state.
@@ -37819,6 +37825,9 @@ components:
           slip_by_sms:
             type: boolean
             description: Whether owners who are away can ask for their slip by SMS.
+          start_delayed:
+            type: boolean
+            description: Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
           takes_requests:
             type: boolean
             description: 'Whether owners can ask for a new slip or a paper ballot: from the making of the slips until the voting ends.'

@@ -251,8 +251,8 @@ impl Finding {
                 ["每个位置都有照片，才能证明公告贴过", "Take a photo at each place, as proof that the notice was posted"]
             }
             Self::PeriodsOverlap { can_be_mended: true, .. } => [
-                "请负责人在“进度”里决定：写明理由照常开始投票，或者取消后重新公告",
-                "The chair decides under “Progress”: start voting anyway and publish the reason, or cancel and announce again",
+                "请负责人在“进度”里决定：等期满再开始，写明理由照常开始，或者取消后重新公告",
+                "The chair decides under “Progress”: wait for its end, start anyway and publish the reason, or cancel and announce again",
             ],
             Self::PeriodsOverlap { .. } => {
                 ["请在会议记录里写明原因，备案时向街道说明", "Say why in the minutes, and explain it to the office"]

@@ -504,6 +504,10 @@ pub(in crate::api) struct PublicPoll {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     never_began: bool,
+    /// Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    start_delayed: bool,
     /// Whether the roll has corrections that are currently public.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
@@ -601,6 +605,7 @@ impl PublicPoll {
             nomination_ends: None,
             rehearsal: community.rehearsal_of.is_some(),
             never_began: false,
+            start_delayed: false,
             takes_requests: false,
             slip_by_sms: false,
             roll_corrected: false,
@@ -623,9 +628,9 @@ impl PublicPoll {
         Self { takes_requests: offer.takes_requests, slip_by_sms: offer.has_slip_by_sms, ..self }
     }
 
-    /// Sets whether the time for voting has passed without its opening.
-    pub(in crate::api) fn with_never_began(self, never_began: bool) -> Self {
-        Self { never_began, ..self }
+    /// Sets whether the voting's start is delayed, and whether its time has passed without its opening.
+    pub(in crate::api) fn with_delay(self, poll: &polls::Poll, now: i64) -> Self {
+        Self { never_began: poll.has_lapsed(now), start_delayed: poll.is_start_delayed(now), ..self }
     }
 
     /// Sets whether the roll has public corrections.

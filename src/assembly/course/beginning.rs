@@ -71,6 +71,9 @@ impl Step<'_> {
             self.notice_has_hung(announced, since)?;
         }
         self.lasts_as_announced(announced)?;
+        if self.act.by != Actor::Schedule && self.act.at > announced.opens.saturating_add(HOUR_MS) {
+            self.next.began.insert(LegalPeriod::VoteWindow, self.act.at);
+        }
         self.next.opening = Some(opening.digest);
         self.next.extend_until = opening.extend_until;
         self.next.phase = Phase::Open;

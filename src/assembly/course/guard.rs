@@ -126,6 +126,12 @@ impl Step<'_> {
             }
             (Action::Cancel { reason }, phase) if phase < Phase::Counted => {
                 self.next.cancelled = Some(checked(reason)?);
+                // No later step will record since when the present notice hung.
+                for (period, record) in &self.evidence.notices {
+                    if let NoticeRecord::HangsSince(since) = record {
+                        self.next.began.insert(*period, *since);
+                    }
+                }
                 self.next.phase = Phase::Cancelled;
                 Ok(())
             }

@@ -136,6 +136,7 @@ pub struct Course {
     late: Vec<Late>,
     cancelled: Option<String>,
     /// When periods began whose notices were hung after the publication, UTC milliseconds. Kept when a step has judged them.
+    /// Also when a voting began that the chair opened late.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     began: BTreeMap<LegalPeriod, i64>,
 }
@@ -222,6 +223,11 @@ impl Course {
     /// The extension.
     pub const fn extended(&self) -> Option<VotingExtension> {
         self.extended
+    }
+
+    /// The beginning of the voting, UTC milliseconds: as announced, unless the chair began it later.
+    pub(crate) fn begins(&self) -> Option<i64> {
+        self.began.get(&LegalPeriod::VoteWindow).copied().or(self.announced.map(|announced| announced.opens))
     }
 
     /// The end of the voting, extended or not, UTC milliseconds: from this moment on it is too late.

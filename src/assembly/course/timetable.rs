@@ -35,10 +35,10 @@ impl Course {
             let began = hung(period).map_or(published, |since| since.max(published));
             Some(PeriodDates { period, began, ends: due(calendar, began, length) })
         };
-        let voting = self.announced.zip(self.ends()).map(|(announced, ends)| {
+        let voting = self.begins().zip(self.ends()).map(|(began, ends)| {
             // The end of the voting is a day named in the announcement. It is not a period, so it does not move for holidays.
             let ends = calendar.date_at(ends.saturating_sub(1)).map(|day| (day, ends));
-            PeriodDates { period: LegalPeriod::VoteWindow, began: announced.opens, ends }
+            PeriodDates { period: LegalPeriod::VoteWindow, began, ends }
         });
         let counted = self.counted.map(|counted| counted.at);
         let all = [

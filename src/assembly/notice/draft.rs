@@ -130,7 +130,8 @@ pub fn window<P>(kind: Kind, facts: &Facts<'_, P>) -> Option<Window> {
         Some(Window { from: calendar.date_at(from).ok()?, until: calendar.date_at(until.saturating_sub(1)).ok()? })
     };
     match kind {
-        Kind::Meeting | Kind::VotingOpens | Kind::Reminder => days(course.announced()?.opens, course.ends()?),
+        Kind::Meeting => days(course.announced()?.opens, course.ends()?),
+        Kind::VotingOpens | Kind::Reminder => days(course.begins()?, course.ends()?),
         Kind::Extension => days(course.announced()?.closes, course.extended()?.until),
         Kind::Roll | Kind::Candidates | Kind::Result => {
             Some(Window { from: today, until: provisional_last_day(kind, today, facts.rules).ok()?? })
@@ -236,7 +237,8 @@ fn time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String
     let announced = course.announced();
     match kind {
         Kind::Meeting | Kind::VotingOpens | Kind::Reminder => {
-            format!("投票时间：{}。", both(announced.map(|meeting| meeting.opens), course.ends()))
+            let from = if kind == Kind::Meeting { announced.map(|meeting| meeting.opens) } else { course.begins() };
+            format!("投票时间：{}。", both(from, course.ends()))
         }
         Kind::Extension => format!(
             "原定 {} 截止，延长到 {}。",

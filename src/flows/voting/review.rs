@@ -289,7 +289,9 @@ fn find_period_concern(poll: &Poll, history: &History, (kind, phase): (Kind, Pha
     };
     let next_phase_date = history.reached.iter().find(|(reached, _)| **reached > phase).map(|(_, day)| *day);
     let next = match history.voting {
-        Some((opens, _)) if kind == Kind::Meeting && next_phase_date.is_none() => Some(local_day(poll, opens)?),
+        Some((opens, _)) if kind == Kind::Meeting && next_phase_date.is_none() => {
+            Some(local_day(poll, opens)?.max(history.today))
+        }
         _ => next_phase_date,
     };
     let last_day = Planner::new(rules).last_day(local_day(poll, since)?, period).ok();

@@ -100,7 +100,14 @@ pub(crate) fn load_timeline(ctx: &mut Context<'_>, access: &CommunityAccess, pol
         Phase::Announced if poll.has_lapsed(ctx.now) => {
             Some(build_blocked_step(StepAction::Open, Refusal::Course(CourseRefusal::TooLate)))
         }
-        Phase::Announced => Some(build_start_voting_step(ctx, poll)?),
+        Phase::Announced => {
+            // The timer judges a notice by the announced time. The chair can begin without a reason once its period is over.
+            let has_waited = poll
+                .find_late_notice(ctx.now)
+                .zip(polls::local_day(poll, ctx.now).ok())
+                .is_some_and(|(late, today)| late.last_day < today);
+            Some(build_start_voting_step(if has_waited { Actor::Person(Role::Chair) } else { Actor::Schedule }, ctx, poll)?)
+        }
         _ => None,
     };
     // An announced poll is not adjusted: even in a rehearsal, the voting begins at the announced time.
@@ -230,14 +237,14 @@ pub(crate) fn list_missing_preparations(preparations: &Preparations, poll: &str)
 }
 
 /// Builds the step that starts the voting. That step runs automatically, unless preparations are missing.
-fn build_start_voting_step(ctx: &mut Context<'_>, poll: &Poll) -> Result<UpcomingStep> {
+fn build_start_voting_step(actor: Actor, ctx: &mut Context<'_>, poll: &Poll) -> Result<UpcomingStep> {
     let id = poll.row.id.as_str();
     let (summary, missing) = match opening::find_opening(ctx, id)? {
         Some(opening) => (Some(opening::summary(&opening)?), Vec::new()),
         None => (None, list_missing_preparations(&overview::load_preparations(ctx.conn, &[id])?, id)),
     };
     let action = Action::Open { opening: summary, notice_since: notice_posted_since(poll) };
-    Ok(UpcomingStep { missing, ..build_step(Actor::Schedule, ctx, poll, action) })
+    Ok(UpcomingStep { missing, ..build_step(actor, ctx, poll, action) })
 }
 
 /// Lists what currently prevents the voting from beginning at its announced time; empty if nothing does.
@@ -245,7 +252,7 @@ pub(crate) fn list_opening_blockers(ctx: &mut Context<'_>, poll: &Poll) -> Resul
     if poll.phase() != Phase::Announced {
         return Ok(Vec::new());
     }
-    let next = build_start_voting_step(ctx, poll)?;
+    let next = build_start_voting_step(Actor::Schedule, ctx, poll)?;
     let obstacles = next.obstacles.into_iter().map(|obstacle| obstacle.refusal);
     let obstacles = obstacles.filter(|refusal| *refusal != CourseRefusal::TooEarly).map(Refusal::Course);
     Ok(next.missing.into_iter().chain(obstacles).collect())

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use crate::stories;
 use crate::support::election::{Election, form};
 use crate::support::server::{Answer, Server};
+use crate::upkeep::tasks::{find_task, read_list};
 use crate::voting::notices::{begun, encoded, filled, froze, seen};
 use crate::voting::opening::{Announced, BOARDS, DAY, later, make_key};
 use crate::voting::polls::{DAY as MILLIS, ROLL, Stage, election, matter, rfc3339, time};
@@ -125,6 +126,36 @@ fn a_voting_that_begins_late_is_begun_by_a_person(server: &Server) {
     poll.comes_to("closed");
 }
 
+fn after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason(server: &Server) {
+    let (mut poll, notice) = prepared(server, &json!({}));
+    poll.wait(server, 7 * DAY);
+    hangs(&poll, &notice, BOARDS[1]);
+    let read_task = |poll: &Announced<'_>| find_task(&read_list(&poll.chair, &poll.community), "decide_opening").clone();
+    let is_advised_to_wait =
+        |task: Value| task["title"]["zh"] == "公告贴晚了：等到4月8日再开始投票" && task["urgency"] == "optional";
+    assert!(is_advised_to_wait(read_task(&poll)), "{}", read_task(&poll));
+    // To wait beyond the announced start is not to be overdue.
+    poll.wait(server, 16 * DAY);
+    assert!(is_advised_to_wait(read_task(&poll)) && codes(&blockers(&poll)) == ["period_runs"]);
+
+    poll.wait(server, DAY);
+    let (task, road) = (read_task(&poll), poll.chair.get(&format!("{}/road", poll.path)).ok(200));
+    assert_eq!((&task["step"], &task["days_left"], &road["next"]["blockers"]), (&json!("open"), &json!(0), &json!([])));
+    assert!(!road["warnings"].to_string().contains("periods_overlap"), "{road}");
+    let shown = poll.step("open", &json!({}));
+    assert_eq!((&shown["state"], &shown["overrides"]), (&json!("open"), &json!([])));
+    let (_, draft) = begun(&poll.chair, &poll.path, &json!({ "kind": "voting_opens" }));
+    assert!(draft.to_string().contains("投票时间：2026年4月8日"), "{draft}");
+}
+
+fn a_cancelled_poll_remembers_when_its_notice_was_hung(server: &Server) {
+    let (mut poll, notice) = prepared(server, &json!({}));
+    poll.wait(server, 2 * DAY);
+    hangs(&poll, &notice, BOARDS[1]);
+    let periods = poll.chair.get(&poll.path).ok(200)["periods"].take();
+    assert_eq!(poll.step("cancel", &json!({ "reason": "事项写错了" }))["periods"], periods);
+}
+
 fn a_notice_without_a_photo_from_everywhere_needs_a_reason_that_names_it(server: &Server) {
     let (mut poll, _) = prepared(server, &json!({}));
     poll.wait(server, 21 * DAY + 60);
@@ -240,6 +271,8 @@ fn a_cancelled_poll_is_begun_again_with_what_it_had(server: &Server) {
 }
 
 stories!(
+    after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason,
+    a_cancelled_poll_remembers_when_its_notice_was_hung,
     a_late_photo_does_not_shorten_the_voting,
     a_voting_that_begins_late_is_begun_by_a_person,
     a_notice_without_a_photo_from_everywhere_needs_a_reason_that_names_it,

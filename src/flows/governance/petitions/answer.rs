@@ -37,9 +37,9 @@ pub(crate) fn load_answer(ctx: &mut Context<'_>, petition: &Petition, limit: Opt
         if poll.phase() == Phase::Cancelled {
             answer.cancelled_poll = Some(id);
         } else {
-            // A voting that has not begun at its time has no day any more.
-            let meeting = poll.course.announced().filter(|meeting| poll.phase() != Phase::Announced || ctx.now < meeting.opens);
-            answer.voting_day = meeting.map(|meeting| polls::local_day(&poll, meeting.opens)).transpose()?;
+            // A voting that does not begin at its time has no day any more.
+            let begins = poll.course.begins().filter(|_| !poll.is_start_delayed(ctx.now));
+            answer.voting_day = begins.map(|at| polls::local_day(&poll, at)).transpose()?;
             answer.poll = Some(id);
         }
     }

@@ -3,6 +3,7 @@
 use jiff::civil::Date;
 
 use crate::election::language::Text;
+use crate::election::rules::{Calendar, Period};
 
 /// Negative if `to` comes first.
 pub(super) fn count_days(from: Date, to: Date) -> i64 {
@@ -19,6 +20,12 @@ pub(super) fn name_day(day: Date, today: Date) -> Text<String> {
 pub(super) fn fill_day([zh, en]: Text, day: Date, today: Date) -> Text<String> {
     let [day_zh, day_en] = name_day(day, today);
     [zh.replace("{}", &day_zh), en.replace("{}", &day_en)]
+}
+
+/// Names the holiday that makes a period end later, as an addition to its last day.
+pub(super) fn describe_holiday(calendar: &Calendar, start: Date, period: Period) -> Option<Text<String>> {
+    let name = &calendar.find_delaying_holiday(start, period)?.name;
+    Some([format!("（遇{name}放假，顺延）"), format!(" (later because of the holiday {name})")])
 }
 
 fn count_english_days(count: u64) -> String {

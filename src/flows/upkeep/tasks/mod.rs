@@ -156,7 +156,11 @@ fn adapt_to_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, task: Task,
     if row.state == MeetingState::Held {
         return Ok(Task {
             title: ["公告会议结果", "Post the meeting's outcome"].map(str::to_owned),
-            hint: ["会议记录已经填好", "The minutes are entered"].map(str::to_owned),
+            hint: [
+                "会议记录已经填好；传上委员签过字的记录，就能公告",
+                "The minutes are entered. They can be posted once a signed copy is uploaded",
+            ]
+            .map(str::to_owned),
             button: ["去公告", "Post"],
             ..task
         });
@@ -213,8 +217,8 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
     // Until the result is final there is no term, and the meeting is recorded with the poll's papers.
     Task {
         hint: [
-            "不用等结果生效；打印当选名单，开完会手填分工，签字上传",
-            "Do not wait until the result is final. Print the list, write in the offices, sign and upload it",
+            "不用等结果生效；打印《当选名单》，开完会手填分工、签字，先只传这一份",
+            "Do not wait until the result is final. Print the list of the elected, write in the offices, sign it, and upload only that for now",
         ]
         .map(str::to_owned),
         button: ["去上传", "Upload"],

@@ -12,6 +12,7 @@ use crate::flows::upkeep::tasks::task::{GROUP, Stakes, Task};
 use crate::flows::upkeep::tasks::{days, describe_duty};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{Context, Result};
+use crate::store::Millis;
 use crate::store::accounts::community::Community;
 use crate::store::voting::poll_step::StepAction;
 
@@ -116,12 +117,21 @@ pub(super) fn explain_posting_day(poll: &Poll, history: &History, phase: Phase, 
     let last_day = Planner::new(poll.rules.rules()).find_petition_day(phase, history).ok()??;
     let step_day = *history.reached.get(&phase).filter(|_| phase != Phase::Announced)?;
     let [[step_zh, step_en], [last_zh, last_en]] = [step_day, last_day].map(|day| days::name_day(day, history.today));
-    (due? < last_day).then(|| {
+    due.is_some_and(|due| history.today <= due && due < last_day).then(|| {
         [
             format!("网上{step_zh}已经公布，纸的公告请在随后 {POSTING_DAYS} 天内贴好，不要等到{last_zh}。"),
             format!("It has been online since {step_en}. Hang the paper within {POSTING_DAYS} days of that; do not wait until {last_en}."),
         ]
     })
+}
+
+/// An announced voting that is delayed keeps its petition waiting, and cancelling it does not end that duty.
+pub(super) fn recall_limit(poll: &Poll, history: &History, now: Millis) -> Option<Text<String>> {
+    let words = [
+        "这是业主联名要求的表决，开始投票的期限是{}；取消了，也必须重新发起。",
+        "A petition asks for this vote, to begin by {}. If it is cancelled, it has to be begun again.",
+    ];
+    history.petition_limit.filter(|_| poll.is_start_delayed(now)).map(|limit| days::fill_day(words, limit, history.today))
 }
 
 /// The committee's first move on a petition that no poll answers yet. A supervisor has the duty itself, with the legal date.

@@ -254,6 +254,33 @@ pub(super) const DECIDE_OPENING: Template = Template {
     },
 };
 
+pub(super) const AWAIT_NOTICE: Template = Template {
+    stakes: Stakes::Nothing,
+    wording: Wording {
+        title: ["公告贴晚了：等到{}再开始投票", "The notice was late: begin the voting on {}"],
+        hint: [
+            "到那天回来点“开始投票”，截止时间不变。不等的，须公开写明理由",
+            "Come back that day and begin it; its end does not move. Not to wait needs a public reason",
+        ],
+        button: ["看进度", "See the progress"],
+        screen: Screen::Poll(""),
+    },
+    ..DECIDE_OPENING
+};
+
+pub(super) const BEGIN_VOTING: Template = Template {
+    wording: Wording {
+        title: ["公告期已满：请开始投票", "The notice period is over: begin the voting"],
+        hint: [
+            "公告贴晚了，所以不会自动开始；截止时间不变",
+            "The notice was late, so it does not begin by itself. Its end does not move",
+        ],
+        button: ["去开始", "Begin"],
+        screen: Screen::Poll(""),
+    },
+    ..DECIDE_OPENING
+};
+
 pub(super) const NAME_TELLERS: Template = Template {
     kind: TaskKind::Errand(Errand::NameTellers),
     area: Area::Poll,

@@ -101,7 +101,9 @@ pub(super) fn list_poll_tasks(
     let history = polls::read_history(ctx, poll)?;
     let facts = PollFacts { poll, counted, duties, history, today: polls::local_day(poll, ctx.now)? };
     let oversees = access.has_right(Right::SeeTerm);
-    if let Some(task) = find_lapse_task(poll, ctx.now)? {
+    let petition_note = facts.history.as_ref().and_then(|history| petitions::recall_limit(poll, history, ctx.now));
+    if let Some(mut task) = find_lapse_task(poll, ctx.now)? {
+        task.details.extend(petition_note);
         return Ok(vec![task.with_poll(poll).offer_to(if is_recalled { &[] } else { access.roles() })]);
     }
     let mut tasks = Vec::from_iter(find_question_task(poll));
@@ -123,6 +125,10 @@ pub(super) fn list_poll_tasks(
         tasks.extend(papers::find_paper_task(ctx, &facts)?);
     }
     tasks.extend(papers::find_box_photo_task(ctx, &facts)?);
+
+    if let Some(task) = tasks.iter_mut().find(|task| task.stakes == Stakes::Vote) {
+        task.details.extend(petition_note);
+    }
 
     let mut roles = access.roles().to_vec();
     let leads_election = access.has_right(Right::Prepare) && poll.election().is_some() && !poll.has_ended();

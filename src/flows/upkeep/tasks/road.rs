@@ -13,7 +13,7 @@ use crate::flows::owners::rolls::{self, overlaps};
 use crate::flows::upkeep::tasks::backlogs::BacklogKind;
 use crate::flows::upkeep::tasks::papers::warn_of_envelopes;
 use crate::flows::upkeep::tasks::polls::{
-    PollFacts, find_duty, find_eve_of_voting, find_last_day, find_question_task, find_readiness_day, urge_during_voting,
+    PollFacts, find_duty, find_eve_of_voting, find_question_task, find_readiness_day, urge_during_voting,
 };
 use crate::flows::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
 use crate::flows::upkeep::tasks::{days, describe_duty, poll_words as words};
@@ -128,7 +128,7 @@ pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Milli
             "The voting was to have begun. It can once the remaining steps are done, but its end does not move.",
         ];
         task.details.push(words.map(str::to_owned));
-        task.details.extend(describe_last_start(poll, now)?);
+        task.details.extend(describe_last_start(poll, now));
     } else if templates.next().is_some() {
         let words = [
             "后面还有几步，都要在这一天以前办完，请早点开始。",
@@ -141,36 +141,77 @@ pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Milli
 
 /// The decision about a late notice is a task only once everything is locked, but has to be known before.
 fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Text<String>>> {
-    let Some(end) = poll.late_notice_end() else { return Ok(None) };
-    let words = [
-        "会议公告贴晚了，公告期到{}才满，投票不会自动开始。全部锁定以后，可以等期满再开始，或者公开写明理由、提前开始。",
-        "The notice was hung late and has to hang until {}, so the voting will not begin by itself. Once all is locked, begin it after that day, or earlier with a public reason.",
-    ];
-    Ok(Some(days::fill_day(words, find_last_day(poll, end)?, polls::local_day(poll, now)?)))
+    let Some(late) = poll.find_late_notice(now) else { return Ok(None) };
+    let (today, rules) = (polls::local_day(poll, now)?, poll.rules.rules());
+    if late.last_day < today {
+        let words = [
+            "会议公告没有按时贴好，投票不会自动开始。公告期现在已经满了，全部锁定以后就可以手动开始。",
+            "The notice was late, so the voting will not begin by itself. Its period is over now: begin it once all is locked.",
+        ];
+        return Ok(Some(words.map(str::to_owned)));
+    }
+    let [[since_zh, since_en], [last_zh, last_en]] = [late.since, late.last_day].map(|day| days::name_day(day, today));
+    let [holiday_zh, holiday_en] =
+        days::describe_holiday(&rules.calendar.value, late.since, rules.notice_days.value).unwrap_or_default();
+    Ok(Some([
+        format!(
+            "会议公告没有按时贴好：从{since_zh}算，公告期到{last_zh}才满{holiday_zh}。投票不会自动开始，截止时间也不推后。\
+             全部锁定以后，可以等期满再开始，或者公开写明理由、提前开始。"
+        ),
+        format!(
+            "The notice was late: from {since_en}, it has to hang until {last_en}{holiday_en}. The voting will not begin by itself, and \
+             its end does not move. Once all is locked, begin it after that day, or earlier with a public reason."
+        ),
+    ]))
 }
 
 /// A voting that begins late still has to last the least number of days.
-fn describe_last_start(poll: &Poll, now: Millis) -> Result<Option<Text<String>>> {
-    let (Some(meeting), rules) = (poll.course.announced(), poll.rules.rules()) else { return Ok(None) };
+fn find_last_start(poll: &Poll) -> Option<Millis> {
+    let min = poll.rules.rules().vote_window_days.value.min;
+    poll.course.announced().map(|meeting| meeting.closes.saturating_sub(i64::from(min).saturating_mul(DAY_MS)))
+}
+
+fn describe_last_start(poll: &Poll, now: Millis) -> Option<Text<String>> {
+    let (last_start, rules) = (find_last_start(poll)?, poll.rules.rules());
     let min = rules.vote_window_days.value.min;
-    let last_start = meeting.closes.saturating_sub(i64::from(min).saturating_mul(DAY_MS));
     if last_start < now {
-        return Ok(Some([
+        return Some([
             format!("剩下的时间不到规定的 {min} 天：仍要开始的，须公开写明理由；也可以取消，重新发起。"),
             format!(
                 "Less than the required {min} days are left. To begin needs a public reason; you can also cancel and begin again."
             ),
-        ]));
+        ]);
     }
-    Ok(rules.calendar.value.end_in_words(last_start).ok().map(|[zh, en]| {
+    rules.calendar.value.end_in_words(last_start).ok().map(|[zh, en]| {
         [format!("最晚 {zh} 开始，才够规定的 {min} 天。"), format!("It has to begin by {en} to last the required {min} days.")]
-    }))
+    })
+}
+
+/// After a late notice, the lawful way is to wait for the end of its period and then to begin by hand. `None` if the notice does not
+/// hang yet, or if waiting would leave too few days, so that the chair has to decide.
+fn find_late_start_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
+    let late = poll.find_late_notice(now).filter(|_| polls::notice_posted_since(poll).is_some());
+    let Some(first_day) = late.and_then(|late| late.last_day.tomorrow().ok()) else { return Ok(None) };
+    let today = polls::local_day(poll, now)?;
+    if first_day <= today {
+        let mut task = words::BEGIN_VOTING.build().with_step(StepAction::Open).with_due(Some(first_day));
+        task.details.extend(describe_last_start(poll, now));
+        return Ok(Some(task));
+    }
+    if find_last_start(poll).map(|at| polls::local_day(poll, at)).transpose()?.is_none_or(|day| day < first_day) {
+        return Ok(None);
+    }
+    let [zh, en] = days::name_day(first_day, today);
+    Ok(Some(words::AWAIT_NOTICE.build().with_words([zh.as_str(), en.as_str()]).with_step(StepAction::Open)))
 }
 
 fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>> {
     let (poll, blockers) = (facts.poll, &facts.counted.opening_blockers);
     let missing: Vec<Refusal> = blockers.iter().map(|(refusal, _)| *refusal).collect();
     if let Some(task) = find_preparation_task(poll, &missing, now)? {
+        return Ok(Some(task));
+    }
+    if let Some(task) = find_late_start_task(poll, now)? {
         return Ok(Some(task));
     }
     let Some((refusal, explanation)) = blockers.first() else { return Ok(None) };
@@ -182,7 +223,13 @@ fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>>
     let can_be_waived =
         is_unposted || matches!(refusal, Refusal::Course(CourseRefusal::PeriodRuns { .. } | CourseRefusal::Calendar(_)));
     let mut task = words::DECIDE_OPENING.build().with_due(find_eve_of_voting(poll)?);
-    task.details.extend(describe_late_notice(poll, now)?);
+    if poll.find_late_notice(now).is_some() {
+        let words = [
+            "会议公告没有按时贴好，等公告期满又不够投票的天数。可以公开写明理由、照常开始，或者取消后重新公告。",
+            "The notice was late, and waiting would leave too few days. Begin with a public reason, or cancel and announce again.",
+        ];
+        task.details.push(words.map(str::to_owned));
+    }
     let hint = explanation.as_ref().map_or_else(|| task.hint.clone(), |explanation| explanation.messages.clone());
     Ok(Some(Task { hint, step: can_be_waived.then_some(StepAction::Open), ..task }))
 }

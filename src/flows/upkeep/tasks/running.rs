@@ -13,7 +13,7 @@ use crate::flows::accounts::communities;
 use crate::flows::governance::lists::NamedList;
 use crate::flows::governance::meetings;
 use crate::flows::upkeep::tasks::backlogs::PollBacklogs;
-use crate::flows::upkeep::tasks::days::fill_day;
+use crate::flows::upkeep::tasks::days::{describe_holiday, fill_day};
 use crate::flows::upkeep::tasks::petitions::PetitionPlan;
 use crate::flows::upkeep::tasks::polls::find_last_day;
 use crate::flows::voting::casting::turnout::Turnout;
@@ -118,8 +118,11 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
         Some(day) if phase == Phase::Announced && day < today => {
             fill_day(["原定{}开始投票，现在还没有开始", "The voting was to begin on {}, and has not"], day, today)
         }
-        Some(day) if poll.late_notice_end().is_some() => fill_day(
-            ["原定{}开始投票；公告贴晚了，不会自动开始", "Planned for {}; the notice was late, so it will not begin by itself"],
+        Some(day) if poll.find_late_notice(ctx.now).is_some() => fill_day(
+            [
+                "原定{}开始投票；公告没有按时贴好，不会自动开始",
+                "Planned for {}; the notice was late, so it will not begin by itself",
+            ],
             day,
             today,
         ),
@@ -162,8 +165,7 @@ fn explain_period_end(poll: &Poll) -> Option<Text<String>> {
         _ => return None,
     };
     let (calendar, began) = (&rules.calendar.value, poll.timetable().into_iter().find(|dates| dates.period == period)?.began);
-    let holiday = calendar.find_delaying_holiday(calendar.date_at(began).ok()?, length)?;
-    Some([format!("（遇{}放假，顺延）", holiday.name), format!(" (later because of the holiday {})", holiday.name)])
+    describe_holiday(calendar, calendar.date_at(began).ok()?, length)
 }
 
 /// A poll that waits has no task, and a petition may leave it only one day for its next step.

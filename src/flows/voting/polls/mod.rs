@@ -189,13 +189,6 @@ impl Poll {
         dates.ends.ok().map(|(_, end)| end)
     }
 
-    /// The end of the meeting's notice period, if the notice was hung too late for the voting to begin by itself.
-    pub(crate) fn late_notice_end(&self) -> Option<Millis> {
-        let is_waived = self.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::Notice);
-        let meeting = self.course.announced().filter(|_| self.phase() == Phase::Announced && !is_waived)?;
-        self.period_end(LegalPeriod::Notice).filter(|end| *end > meeting.opens)
-    }
-
     /// Returns the dates of every legal period that has begun.
     pub(crate) fn timetable(&self) -> Vec<PeriodDates> {
         self.course.timetable_with(&self.notices(), &self.rules)

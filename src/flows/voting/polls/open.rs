@@ -1,7 +1,11 @@
 //! Checks or waives the meeting notice's period before the voting begins (投票开始).
 
+use jiff::civil::Date;
+
 use crate::assembly::course::{LegalPeriod, NoticeRecord, Phase};
+use crate::assembly::plan::Planner;
 use crate::flows::Result;
+use crate::flows::voting::polls::local_day;
 use crate::flows::voting::polls::reasons::missing_reason_error;
 use crate::flows::voting::polls::{CommunityAccess, Context, Error, Poll, WaiverReasons, explained_error, record_step};
 use crate::store::Millis;
@@ -43,4 +47,33 @@ pub(crate) fn waive_notice_period(
     poll.course = next;
     let reason = Some(reason.to_owned());
     record_step(ctx, Some(&access.caller().account), poll, StepAction::ExcuseNotice, None, reason)
+}
+
+/// The timer needs a moment, so a start counts as missed only after so many milliseconds.
+const START_GRACE_MS: Millis = 5 * 60_000;
+
+/// A meeting's notice that was hung, or can only be hung, too late for the voting to begin by itself.
+pub(crate) struct LateNotice {
+    /// The day from which its period counts. Today, while it does not hang.
+    pub(crate) since: Date,
+    /// The last day of its period.
+    pub(crate) last_day: Date,
+}
+
+impl Poll {
+    /// `None` once the chair has given a reason for a shorter period.
+    pub(crate) fn find_late_notice(&self, now: Millis) -> Option<LateNotice> {
+        let is_waived = self.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::Notice);
+        let meeting = self.course.announced().filter(|_| self.phase() == Phase::Announced && !is_waived)?;
+        let rules = self.rules.rules();
+        let since = local_day(self, notice_posted_since(self).unwrap_or(now).max(meeting.at)).ok()?;
+        let last_day = Planner::new(rules).last_day(since, rules.notice_days.value).ok()?;
+        (local_day(self, meeting.opens).ok()? <= last_day).then_some(LateNotice { since, last_day })
+    }
+
+    /// Whether the voting has not begun at its announced time, or will not by itself.
+    pub(crate) fn is_start_delayed(&self, now: Millis) -> bool {
+        let is_missed = self.course.announced().is_some_and(|meeting| meeting.opens.saturating_add(START_GRACE_MS) < now);
+        self.phase() == Phase::Announced && (is_missed || self.find_late_notice(now).is_some())
+    }
 }

@@ -9987,6 +9987,8 @@ export interface components {
              * @description When the voting begins. Missing until the date is announced.
              */
             opens?: string;
+            /** @description Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late. */
+            start_delayed?: boolean;
             /** @enum {string} */
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
             /** @description The poll's title. If only some buildings or stairs vote, their names follow. */
@@ -13882,7 +13884,7 @@ export interface components {
             threshold: components["schemas"]["PetitionThreshold"];
             /**
              * Format: date
-             * @description The announced first day of the voting of `answering_poll`. Missing if the voting has not begun at its time.
+             * @description The first day of the voting of `answering_poll`, once it is announced. Missing while its start is delayed.
              */
             voting_day?: string;
         };
@@ -14229,6 +14231,8 @@ export interface components {
             plan: components["schemas"]["PlanStage"][];
             /** @description The voting dates that would be suggested if the meeting were announced today. Missing after the announcement. */
             proposed_voting?: components["schemas"]["ProposedVoting"];
+            /** @description Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late. */
+            start_delayed?: boolean;
             /**
              * @description The poll's state.
              * @enum {string}
@@ -14680,6 +14684,8 @@ export interface components {
             roll_corrected?: boolean;
             /** @description Whether owners who are away can ask for their slip by SMS. */
             slip_by_sms?: boolean;
+            /** @description Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late. */
+            start_delayed?: boolean;
             /** @description Whether owners can ask for a new slip or a paper ballot: from the making of the slips until the voting ends. */
             takes_requests?: boolean;
         };

@@ -22,6 +22,7 @@ export const W = {
   about: said('关于这次表决', 'About this vote'),
   allFigures: said('全部数字，自己核对', 'All figures, to check'),
   counting: said('计票进展', 'How far the count is'),
+  rollIsOver: said('名册公示已经结束，正等着下一步。您家登记得不对的，请点“业主登记”。', 'The roll is no longer on display. If your home is entered wrongly, use the owners’ registration.'),
   rollStillHangs: said('业主名册还在公示，请看看您家的房号、面积对不对。', 'The roll still hangs out: see whether your flat and its area are right.'),
   untitled: said('业主大会', 'Owners\' assembly'),
   cancelled: said('这次表决已经取消', 'This vote was cancelled'),

@@ -78,8 +78,8 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
   },
   not_open_yet: {
     title: said('还没有开始投票', 'The voting has not begun'),
-    what: said('您的通知单没有问题，到时间就可以投票。', 'Your slip is fine; you can vote when it begins.'),
-    next: said('请留好通知单或短信，到时间再扫码或打开网址。', 'Keep your slip or the message, and scan or open it again then.'),
+    what: said('您的通知单没有问题，开始以后就可以投票。', 'Your slip is fine; you can vote when it begins.'),
+    next: said('请留好通知单或短信，开始以后再扫码或打开网址。', 'Keep your slip or the message, and scan or open it again then.'),
   },
   never_began: {
     title: said('投票没有开始', 'The voting never began'),

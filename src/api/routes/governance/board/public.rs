@@ -104,6 +104,10 @@ struct EstatePoll {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     never_began: bool,
+    /// Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    start_delayed: bool,
 }
 
 /// List the estates of this service.
@@ -139,6 +143,7 @@ fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
             opens: poll.course.announced().map(|announcement| to_rfc3339(announcement.opens)),
             closes: poll.course.ends().map(to_rfc3339),
             never_began: poll.has_lapsed(now),
+            start_delayed: poll.is_start_delayed(now),
         };
         let polls = polls::public_page(ctx, &id, (Millis::MIN, ""), i64::MAX)?.iter().rev().map(to_view).collect();
         let last_accounts = LastAccounts::find(ctx, &id)?;

@@ -146,7 +146,7 @@ pub(super) struct PetitionView {
     /// The id of the newest poll that was to answer it and was cancelled, while there is no `answering_poll`.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     cancelled_poll: Option<String>,
-    /// The announced first day of the voting of `answering_poll`. Missing if the voting has not begun at its time.
+    /// The first day of the voting of `answering_poll`, once it is announced. Missing while its start is delayed.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
     voting_day: Option<String>,
     /// How many days `voting_day`, or else today, lies after `due`. Missing if it does not, and if there is no

@@ -168,8 +168,8 @@ async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetReq
             slips.push(SlipData { room: label_unit(&slip.unit), name: slip.name, serial: slip.serial, link, share });
         }
         let calendar = &poll.rules.rules().calendar.value;
-        // The start date is printed without the year, like the end date.
-        let from = poll.course.announced().and_then(|meeting| beginning(calendar, meeting.opens));
+        // The start date is printed without the year, like the end date. A delayed start has no date yet.
+        let from = poll.course.begins().filter(|_| !poll.is_start_delayed(ctx.now)).and_then(|at| beginning(calendar, at));
         let from = from.and_then(|from| Some(from.split_once('年')?.1.replace(' ', "")));
         let until = polls::format_voting_end(&poll).unwrap_or_default();
         let (title, community, host) = (poll.title_with_extent(), community.name, service.host());

@@ -44,6 +44,10 @@ struct PollTimeline {
     /// announced, and if its rules allow an extension.
     #[cfg_attr(true, serde(skip_serializing_if = "Vec::is_empty"), schema(required = false))]
     extension_ends: Vec<String>,
+    /// Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    start_delayed: bool,
     /// Warnings that block no step, including warnings about overdue duties. Only the chair, members and supervisors get them.
     warnings: Vec<StepWarning>,
 }
@@ -222,6 +226,21 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let warnings = findings.into_iter().map(StepWarning::from).collect();
         let (state, stops) = (poll.phase(), milestones);
         let extension_ends = timeline::list_extension_ends(&poll).into_iter().map(to_rfc3339).collect();
-        reply::json(200, &PollTimeline { state, stops, next, voting, counting, plan, proposed_voting, extension_ends, warnings })
+        let start_delayed = poll.is_start_delayed(ctx.now);
+        reply::json(
+            200,
+            &PollTimeline {
+                state,
+                stops,
+                next,
+                voting,
+                counting,
+                plan,
+                proposed_voting,
+                extension_ends,
+                start_delayed,
+                warnings,
+            },
+        )
     })
 }

@@ -96,8 +96,8 @@ export const T = {
   missing: said('还没有照片的位置', 'Places without a photo'),
   mustHang: said('这份公告贴满规定的天数，投票才能开始。', 'The voting begins only after this notice has hung for its legal period.'),
   lateForOpening: said(
-    '已经晚了：投票到时间不会自动开始。请马上贴好、拍照；组长可以在“进度”写明理由，照常开始投票。',
-    'It is late: the voting will not begin by itself. Hang and photograph it now; under “Progress” the chair can let it begin at its time, with a reason.',
+    '已经晚了：投票到时间不会自动开始。请马上贴好、拍照；以后由组长等期满再开始，或者写明理由照常开始。',
+    'It is late: the voting will not begin by itself. Hang and photograph it now; the chair can then wait for the period’s end, or give a reason and begin in time.',
   ),
   unfilled: said('这里还没有填。', 'This is still empty.'),
   text: said('公告全文', 'The text of the notice'),

@@ -76,10 +76,12 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
     <p v-else-if="!value.poll.meeting" class="panel">{{ say(T.notYet) }}</p>
     <template v-else>
       <p v-if="!value.opening"
-        >{{ say(T.begins) }}<strong>{{ say(moment(value.poll.meeting.opens)) }}</strong>
-        {{ say(Date.parse(value.poll.meeting.opens) > serviceNow() ? T.before : T.late) }}</p
+        >{{ say(value.isDelayed ? T.planned : T.begins) }}<strong>{{ say(moment(value.poll.meeting.opens)) }}</strong>
+        {{ say(Date.parse(value.poll.meeting.opens) > serviceNow() ? (value.isDelayed ? T.delayed : T.before) : T.late) }}</p
       >
-      <p v-else-if="value.blockers.length === 0" class="panel good">✓ {{ say(T.ready) }} <strong>{{ say(moment(value.poll.meeting.opens)) }}</strong></p>
+      <p v-else-if="value.blockers.length === 0 && !value.isDelayed" class="panel good"
+        >✓ {{ say(T.ready) }} <strong>{{ say(moment(value.poll.meeting.opens)) }}</strong></p
+      >
       <div v-else class="panel warn">
         <p>{{ say(T.blocked) }}</p>
         <ul class="lines"

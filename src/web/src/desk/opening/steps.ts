@@ -15,6 +15,7 @@ export interface Preparation {
   readonly stairs: readonly Schema<'SlipsOfStair'>[];
   /** What keeps the voting from beginning at its time. */
   readonly blockers: readonly Schema<'Blocker'>[];
+  readonly isDelayed: boolean;
 }
 
 /** The answer, or nothing where there is none yet. */
@@ -34,7 +35,7 @@ export async function readPreparation(community: string, id: string): Promise<Pr
   // Time passes by itself; what ends before the voting begins does not keep it.
   const stays = ({ code, until }: Schema<'Blocker'>): boolean => code !== 'too_early' && (until === undefined || Date.parse(until) > Date.parse(opens));
   const blockers = road.next?.action === 'open' ? road.next.blockers.filter(stays) : [];
-  return { poll, trustees, voters, opening, stairs: voters ? await readStairs(community, id) : [], blockers };
+  return { poll, trustees, voters, opening, stairs: voters ? await readStairs(community, id) : [], blockers, isDelayed: road.start_delayed ?? false };
 }
 
 /** The stairs by building, as people count them. Auditors see none. */

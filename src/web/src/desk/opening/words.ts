@@ -32,8 +32,8 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
   opening: {
     name: said('全部锁定', 'Lock it all'),
     why: said(
-      '把受托人、名册、资格码和规则锁在一起。之后投票按时自动开始。',
-      'Binds trustees, voters, credentials and rules together. Then the voting begins by itself.',
+      '把受托人、名册、资格码和规则锁在一起。锁定了，才能开始投票。',
+      'Binds trustees, voters, credentials and rules together. Only then can the voting begin.',
     ),
     act: said('全部锁定', 'Lock it all'),
   },
@@ -54,6 +54,11 @@ export const REASONS = {
 export const T = {
   heading: said('受托人与开票准备', 'Trustees and slips'),
   begins: said('投票开始：', 'The voting begins: '),
+  delayed: said(
+    '公告没有按时贴好，投票不会自动开始。请先做完下面各步，再照“今天”的提示办。',
+    'The notice was late, so it will not begin by itself. Finish the steps below, then follow “Today”.',
+  ),
+  planned: said('原定开始：', 'It was to begin: '),
   before: said('下面各步都要在那以前做完。', 'Everything below has to be done by then.'),
   lapsed: said('投票的时间已经过了，这次表决只能取消，再重新发起。', 'The days of voting are over. This vote can only be cancelled and begun again.'),
   late: said('这个时间已经过了；做完下面各步，才能开始投票。', 'That time has passed. The voting can begin once everything below is done.'),

@@ -29,6 +29,7 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Said | unde
     ended ??
     (reached && (findPeriodStart(progress.poll, state) ?? reached)) ??
     (state === 'open' && progress.road.state !== 'cancelled' ? meeting?.opens : undefined);
+  if (at && state === 'open' && progress.road.start_delayed) return said(`原定${short(day(at)).zh}`, `was ${short(day(at)).en}`);
   if (at) return isOld(at) ? day(at) : short(day(at));
   const stage = progress.road.plan.find((one) => one.state === (state === 'closed' ? 'open' : state));
   // After the count the filing has the date of its task, and a poll that decided nothing has none.

@@ -10,12 +10,12 @@ import { labelled } from '../words.ts';
 import type { Progress } from './progress.ts';
 import { STEP_ICONS } from './steps.ts';
 import StepDialog from './StepDialog.vue';
-import { STEP_WORDS, T } from './words.ts';
+import { findStepWords, T } from './words.ts';
 
 const { progress } = defineProps<{ progress: Progress; main: boolean /** Instead of the step's own name. */; label?: Said | undefined }>();
 const emit = defineEmits<{ done: [] }>();
 const next = computed(() => progress.road.next);
-const name = computed(() => (next.value && STEP_WORDS[next.value.action]?.name) ?? T.next);
+const name = computed(() => (next.value && findStepWords(next.value)?.name) ?? T.next);
 const icon = computed(() => STEP_ICONS[next.value?.action ?? '']);
 const isOpen = ref(false);
 

@@ -24,7 +24,7 @@ import { hasNotice, previewStep, STEP_ICONS, takeStep } from './steps.ts';
 import VotingDays from './VotingDays.vue';
 import { speaksAgainst } from './warnings.ts';
 import WarningsTick from './WarningsTick.vue';
-import { PERIODS, postBy, STEP_WORDS, T } from './words.ts';
+import { findStepWords, PERIODS, postBy, T } from './words.ts';
 
 const { community, poll, version, next, road } = defineProps<{
   community: string;
@@ -37,7 +37,7 @@ const { community, poll, version, next, road } = defineProps<{
 }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 
-const words = computed(() => STEP_WORDS[next.action]);
+const words = computed(() => findStepWords(next));
 const PREFIX = '/override_reasons/';
 const runningPeriods = next.blockers.flatMap(({ can_be_set_aside: possible, period }) => (possible && period ? [period] : []));
 /** The periods that the service names when the step is tried with the chosen days. */

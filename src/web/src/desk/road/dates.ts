@@ -2,8 +2,6 @@
 import type { Phase } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
-import { hasLateNotice } from '../../base/late-notice.ts';
-import { serviceNow } from '../../base/service.ts';
 import { dayNamed } from '../calendar.ts';
 import { BEIJING, DAY } from '../local-time.ts';
 import { hasLapsed } from './lapse.ts';
@@ -138,14 +136,12 @@ export function listDates(poll: Schema<'Poll'>, road: Schema<'PollRoad'>, tasks:
   const [spans, milestones] = [[...planned.spans], [...planned.milestones]];
   const closes = closeOf(poll);
   if (poll.meeting && closes) {
-    const [first, last] = [dayAt(poll.meeting.opens), lastDayBefore(closes)];
+    const [first, last] = [dayAt(poll.periods.find(({ period }) => period === 'vote_window')?.began ?? poll.meeting.opens), lastDayBefore(closes)];
     spans.push({ kind: 'voting', first, last });
-    const isDelayed = road.state === 'announced' && first < dayAt(serviceNow());
-    const ahead = hasLateNotice(poll)
-      ? said('原定开始投票；公告贴晚了，不会自动开始', 'Voting was to begin; the notice was late')
-      : said('投票开始', 'Voting begins');
-    const name = isDelayed ? said('原定开始投票，还没有开始', 'Voting was to begin, and has not') : ahead;
-    milestones.push({ day: first, name, brief: said('投票', 'opens') });
+    const [name, brief] = road.start_delayed
+      ? [said('原定开始投票，现已推迟', 'Voting was to begin, and is delayed'), said('原定', 'was due')]
+      : [said('投票开始', 'Voting begins'), said('投票', 'opens')];
+    milestones.push({ day: first, name, brief });
     milestones.push({ day: last, name: said('投票截止', 'Voting ends'), brief: said('截止', 'closes') });
   }
   for (const { period, began, last_day: lastDay } of poll.periods) {

@@ -158,6 +158,7 @@ function findByState({ poll, road }: Progress, roles: readonly Role[]): NextStep
   if (road.warnings.some(({ code }) => code === 'nomination_runs')) {
     return { heading: NEXT.waitsForNominations, lines: [NEXT.mayStand], ways: [{ name: NEXT.toNominations, path: 'nominations' }], isWait: true };
   }
+  if (road.start_delayed && road.next?.blockers.length === 0) return { heading: NEXT.waitsForVoting, lines: [NEXT.startDelayed], ways: [], isWait: true };
   if (road.next) {
     const next = byDecision(road.next, poll, roles);
     const audit = road.state === 'counted' || road.state === 'published' ? toAudit(poll, roles) : [];

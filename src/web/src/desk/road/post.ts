@@ -28,17 +28,15 @@ interface Known {
 }
 
 /** There is no post while nothing new is public. */
-export function writePollPost({ poll, road: { state } }: Progress, { results = [], tasks = [] }: Known = {}): Post | undefined {
+export function writePollPost({ poll, road: { state, start_delayed: isDelayed } }: Progress, { results = [], tasks = [] }: Known = {}): Post | undefined {
   const news = NEWS[state];
   if (!news || hasLapsed(tasks, poll.id)) return undefined;
   const closes = closeOf(poll);
+  const opens = poll.meeting ? moment(poll.meeting.opens).zh : '';
+  const start = isDelayed ? said(`原定 ${opens} 开始投票，现已推迟，请留意通知`, 'Voting is delayed') : said(`${opens} 开始投票`, 'Voting begins');
   const voting =
     (state === 'announced' || state === 'open') && poll.meeting && closes
-      ? [
-          ...(state === 'announced' ? [said(`${moment(poll.meeting.opens).zh} 开始投票`, 'Voting begins')] : []),
-          said(`${deadline(closes).zh} 截止`, 'Voting ends'),
-          KEEP_SLIP,
-        ]
+      ? [...(state === 'announced' ? [start] : []), said(`${deadline(closes).zh} 截止`, 'Voting ends'), KEEP_SLIP]
       : [];
   return { title: poll.title, lines: [...results, ...[news, ...voting].map(({ zh }) => zh)], path: `/p/${poll.id}` };
 }

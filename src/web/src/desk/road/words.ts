@@ -1,5 +1,6 @@
 import type { Phase, StepAction } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
+import type { Schema } from '../../base/asked.ts';
 
 /** What a step does that cannot be taken back, by its action. */
 export interface StepWords {
@@ -10,6 +11,15 @@ export interface StepWords {
   /** What can no longer be changed. */
   readonly fixes: Said;
 }
+
+const BEGIN_AFTER_WAIT: StepWords = {
+  name: said('开始投票', 'Begin the voting'),
+  publishes: said('公告期已经满了。投票马上开始，截止时间不变。', 'The notice period is over. The voting begins at once, and its end does not move.'),
+  fixes: said('投票开始以后不能停下来重来，只能取消。', 'A voting that has begun can only be cancelled.'),
+};
+
+export const findStepWords = ({ action, blockers }: Schema<'NextStep'>): StepWords | undefined =>
+  action === 'open' && blockers.length === 0 ? BEGIN_AFTER_WAIT : STEP_WORDS[action];
 
 export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
   publish_roll: {
@@ -214,6 +224,7 @@ export const NEXT = {
   deliver: said('把投票通知单送到每一户', 'Deliver a slip to every home'),
   waitsForVoting: said('等投票开始', 'Waiting for the voting to begin'),
   isFinal: said('结果已经生效', 'The result is final'),
+  startDelayed: said('投票推迟了，不会自动开始，要等负责人来开始。', 'The voting is delayed. It will not begin by itself; the chair has to begin it.'),
   opensByItself: said('到时间投票会自动开始。', 'The voting begins by itself at its time.'),
   voting: said('业主正在投票', 'Voting is open'),
   auditLater: said('计票完成以后，可以核对全部记录。', 'Once the count is done, the whole record can be checked.'),

@@ -19,7 +19,7 @@ const RUNNING_STATES: Readonly<Partial<Record<EstatePoll['state'], Said>>> = {
   published: said('结果公示', 'Result published'),
 };
 
-function describePoll({ state, opens, closes, never_began: neverBegan }: EstatePoll): Said | undefined {
+function describePoll({ state, opens, closes, never_began: neverBegan, start_delayed: isDelayed }: EstatePoll): Said | undefined {
   if (neverBegan) return NEVER_BEGAN;
   if (state === 'open' && closes) {
     const { zh, en } = short(deadline(closes));
@@ -27,8 +27,7 @@ function describePoll({ state, opens, closes, never_began: neverBegan }: EstateP
   }
   if (state === 'announced' && opens) {
     const { zh, en } = short(day(opens));
-    // A late notice or missing keys can delay it, which this list does not know.
-    return said(`定于${zh}投票，还没开始`, `Planned for ${en}, not open yet`);
+    return isDelayed ? said(`原定${zh}投票，现已推迟`, `Planned for ${en}, and delayed`) : said(`${zh}开始投票`, `Voting begins on ${en}`);
   }
   return RUNNING_STATES[state];
 }

@@ -21,6 +21,7 @@ const W = {
   voidVoting: said('原定的投票时间（已作废）', 'The voting as it was planned (void)'),
   voidPeriods: said('取消以前的期限（已作废）', 'Periods before the cancellation (void)'),
   opens: said('开始', 'begins'),
+  wasDue: said('原定开始', 'was to begin'),
   closes: said('截止', 'ends'),
   periods: said('法律和表决规则定的期限', 'Periods set by law and by the rules'),
   none: said('还没有开始的期限。', 'No period has begun yet.'),
@@ -98,8 +99,8 @@ const nameOf = (name: string): Said => poll.periods.find(({ period }) => period 
   <section v-if="poll.meeting" class="card" aria-labelledby="voting">
     <h2 id="voting">{{ say(isCancelled ? W.voidVoting : W.voting) }}</h2>
     <dl class="facts">
-      <dt>{{ say(W.opens) }}</dt>
-      <dd>{{ say(moment(poll.meeting.opens)) }}</dd>
+      <dt>{{ say(poll.start_delayed ? W.wasDue : W.opens) }}</dt>
+      <dd>{{ say(moment(poll.periods.find(({ period }) => period === 'vote_window')?.began ?? poll.meeting.opens)) }}</dd>
       <dt>{{ say(W.closes) }}</dt>
       <dd>{{ say(deadline(poll.meeting.closes)) }}</dd>
     </dl>

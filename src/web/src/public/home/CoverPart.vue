@@ -6,7 +6,6 @@ import { extentSaid } from '../../base/extent.ts';
 import { deadline, left, moment, short } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import { NEVER_BEGAN } from '../../base/lapse.ts';
-import { hasLateNotice } from '../../base/late-notice.ts';
 import { titleOf } from '../../base/poll-title.ts';
 import { now, type Poll } from '../poll.ts';
 import { period } from '../states.ts';
@@ -48,7 +47,7 @@ const until = computed((): Said | undefined => {
   const [from, to] = [short(moment(ends.value)), short(deadline(ends.value))];
   if (poll.state === 'announced' && Date.parse(ends.value) + GRACE_MS < now.value)
     return said(`原定 ${from.zh} 开始，现在还没有开始`, `Planned for ${from.en}, but not begun yet`);
-  if (hasLateNotice(poll)) return said(`原定 ${from.zh} 开始；公告贴晚了，可能推迟`, `Planned for ${from.en}; the notice was late, so it may begin later`);
+  if (poll.start_delayed) return said(`原定 ${from.zh} 开始；公告没有按时贴，可能推迟`, `Planned for ${from.en}; the notice was late, so it may begin later`);
   if (awaitsPhotos.value) return said('公告贴好以后才开始算公示期', 'The period begins once the notice hangs');
   if (poll.state === 'announced') return said(`${from.zh} 开始投票`, `The voting begins ${from.en}`);
   if (poll.state === 'open') return said(`${to.zh} 截止`, `Ends ${to.en}`);
@@ -58,7 +57,7 @@ const until = computed((): Said | undefined => {
 });
 const decidedBy = ({ zh, en }: Said): Said => said(`只由${zh}的业主表决`, `Only the owners of ${en} vote`);
 const clauses = computed(() => (summary ? say(summary.headline).match(/\P{P}+\p{P}*\s*/gu) : [titleOf(poll)]));
-const isFixed = computed(() => !awaitsPhotos.value && !hasLateNotice(poll));
+const isFixed = computed(() => !awaitsPhotos.value && !poll.start_delayed);
 const timeLeft = computed(() => (ends.value !== undefined && isFixed.value && Date.parse(ends.value) > now.value ? left(ends.value, now.value) : undefined));
 </script>
 

@@ -42,7 +42,10 @@ const result = ask(async () => {
 watch(() => poll, () => void result.again());
 
 const offers = computed(() => offersOf(poll, now.value));
-const meaning = computed(() => (poll.extent && poll.state === 'announced' ? slipsWithin(extentSaid(poll.extent)) : MEANING[poll.state as Stop]));
+const meaning = computed(() => {
+  if (poll.state === 'roll_published' && !rollHangs(poll, now.value)) return W.rollIsOver;
+  return poll.extent && poll.state === 'announced' ? slipsWithin(extentSaid(poll.extent)) : MEANING[poll.state as Stop];
+});
 const isCancelled = computed(() => poll.state === 'cancelled');
 const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHangs(poll, now.value) && !reached(poll, 'announced'));
 </script>

@@ -18,7 +18,7 @@ function dateOf(stop: Stop): Said | undefined {
     roll_published: period(poll, 'roll')?.began ?? poll.roll?.published_at,
     candidates_published: period(poll, 'candidates')?.began ?? poll.candidates?.published_at,
     announced: period(poll, 'notice')?.began ?? poll.meeting?.announced_at,
-    open: poll.meeting?.opens,
+    open: poll.start_delayed ? undefined : period(poll, 'vote_window')?.began,
     // The first moment that is too late: the day before, where it is midnight.
     closed: poll.meeting && new Date(Date.parse(poll.meeting.closes) - 1).toISOString(),
     published: period(poll, 'result_comment')?.began,

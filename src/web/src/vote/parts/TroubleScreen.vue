@@ -52,7 +52,7 @@ async function retry(): Promise<void> {
   <div class="panel" :class="{ bad }">
     <div role="alert">
       <p v-if="more">{{ more }}</p>
-      <p v-if="opens > 0 && !isLapsed">{{ say(W.opensAt) }}<span class="time">{{ timeSaid(opens) }}</span></p>
+      <p v-if="opens > 0 && !isLapsed">{{ say(state.poll?.start_delayed ? W.wasDue : W.opensAt) }}<span class="time">{{ timeSaid(opens) }}</span></p>
       <p v-if="denial && state.session?.counts">{{ say(state.session.counts.on_paper ? W.countsOnPaper : W.countsAlready) }}<span class="time">{{ timeSaid(Date.parse(state.session.counts.at)) }}</span></p>
       <p v-if="hasNoBallot"><b>{{ say(W.noBallot) }}</b></p>
       <p class="last">{{ say(words.what) }}</p>
