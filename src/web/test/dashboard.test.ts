@@ -123,6 +123,20 @@ it('a planned period is shaded from the day on which its notice hangs, and a vot
   expect(listDates(poll, { ...road, state: 'cancelled' }, []).milestones).toEqual([]);
 });
 
+it('the result follows the end of the voting on its day, and a delayed start is promised nowhere', () => {
+  const plan: Schema<'PlanStage'>[] = [{ state: 'published', from: '2027-02-14', provisional: false }];
+  const progress = at({ state: 'announced', stops: [], plan });
+  const meeting = { announced_at: '', package: '', opens: '2027-01-30T01:00:00Z', closes: '2027-02-14T09:00:00Z' };
+  const [poll, delayed] = [
+    { ...progress.poll, meeting },
+    { ...progress.road, start_delayed: true },
+  ];
+  const { spans, milestones } = listDates(poll, progress.road, []);
+  expect([spans.length, milestones.map(({ name }) => name.zh)]).toEqual([1, ['投票开始', '投票截止', '公布结果']]);
+  expect(listDates(poll, delayed, []).spans).toEqual([]);
+  expect(writePollPost({ ...progress, poll, road: delayed })?.lines.join()).toContain('开始时间待定');
+});
+
 it('days in a year without holidays are shown as provisional', () => {
   const plan: Schema<'PlanStage'>[] = [
     { state: 'announced', from: '2027-12-20', provisional: false },

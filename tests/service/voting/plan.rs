@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::stories;
 use crate::support::election::{Election, Nominee, form, id_number, next_code, roll};
 use crate::support::server::{Person, Server};
-use crate::upkeep::tasks::{find_task, read_list};
+use crate::upkeep::tasks::read_list;
 use crate::voting::notices::{begun, encoded, filled, froze, seen};
 use crate::voting::opening::{Announced, BOARDS, TRUSTEES};
 use crate::voting::polls::{DAY, ROLL, Stage, election, matter, rfc3339, time};
@@ -87,20 +87,23 @@ fn a_missed_notice_and_an_overlap_stay_in_sight_up_to_the_filing(server: &Server
     stage.wait_until(stage.now() + 4 * DAY);
     assert_eq!(list_warnings(&road(&stage)), ["notice_unposted roll !", "notice_unposted meeting !"]);
     // Everybody learns at once that the voting will not begin by itself, not only when all is locked.
-    let read_marks = |stage: &Stage<'_>| {
+    let read_marks = |stage: &Stage<'_>, kind: &str| {
         let list = read_list(&stage.chair, &stage.community);
-        let texts = [&list["polls"][0]["note"], &find_task(&list, "name_trustees")["details"]];
+        let texts = [
+            &list["polls"][0]["note"],
+            &list["tasks"].as_array().unwrap().iter().rfind(|task| task["kind"] == kind && task["subject"] != "roll").unwrap()["details"],
+        ];
         let (community, poll) = stage.poll.trim_start_matches("/api/v1/").split_once("/polls/").unwrap();
         let [estate, public] =
             [community, &format!("polls/{poll}")].map(|path| server.get(&format!("/api/v1/public/{path}")).ok(200));
         let marks = [&road(stage), &estate["polls"][0], &public].map(|view| view["start_delayed"] == true);
         (texts.map(|text| text.to_string().contains("没有按时贴好")), marks)
     };
-    assert_eq!(read_marks(&stage), ([true; 2], [true; 3]));
+    assert_eq!(read_marks(&stage, "post_notice"), ([true; 2], [true; 3]));
     post(&stage.chair, &notice, &BOARDS);
-    assert_eq!(read_marks(&stage), ([true; 2], [true; 3]));
+    assert_eq!(read_marks(&stage, "name_trustees"), ([true; 2], [true; 3]));
     stage.step("open", &json!({ "override_reasons": { "notice": "照片晚了" } })).ok(200);
-    assert_eq!(read_marks(&stage), ([false; 2], [false; 3]));
+    assert_eq!(read_marks(&stage, "name_trustees"), ([false; 2], [false; 3]));
     let late = road(&stage);
     assert_eq!(list_warnings(&late), ["notice_unposted roll !", "periods_overlap meeting !"]);
     let tasks = stage.chair.get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"].to_string();

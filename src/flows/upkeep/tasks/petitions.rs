@@ -128,7 +128,7 @@ pub(super) fn explain_posting_day(poll: &Poll, history: &History, phase: Phase, 
 /// An announced voting that is delayed keeps its petition waiting, and cancelling it does not end that duty.
 pub(super) fn recall_limit(poll: &Poll, history: &History, now: Millis) -> Option<Text<String>> {
     let words = [
-        "这是业主联名要求的表决，开始投票的期限是{}；取消了，也必须重新发起。",
+        "这是业主联名要求的表决，开始投票的期限是{}；即使取消，也必须重新发起。",
         "A petition asks for this vote, to begin by {}. If it is cancelled, it has to be begun again.",
     ];
     history.petition_limit.filter(|_| poll.is_start_delayed(now)).map(|limit| days::fill_day(words, limit, history.today))

@@ -110,7 +110,7 @@ pub(super) fn list_poll_tasks(
     if oversees || access.roles().contains(&Role::Canvasser) {
         tasks.extend(doors::list_door_tasks(ctx, &facts)?);
     }
-    tasks.extend(list_notice_tasks(&facts)?);
+    tasks.extend(list_notice_tasks(&facts, ctx.now)?);
     tasks.extend(list_counted_tasks(ctx, &facts)?);
     if oversees {
         let lacks_deliveries = tasks.iter().any(|task| task.kind == TaskKind::Backlog(BacklogKind::Deliveries));
@@ -177,7 +177,7 @@ pub(super) fn find_question_task(poll: &Poll) -> Option<Task> {
     Some(Task { hint, stakes, ..words::FINISH_QUESTIONS.build() })
 }
 
-fn list_notice_tasks(facts: &PollFacts<'_>) -> Result<Vec<Task>> {
+fn list_notice_tasks(facts: &PollFacts<'_>, now: Millis) -> Result<Vec<Task>> {
     let (poll, mut tasks) = (facts.poll, Vec::new());
     for notice in facts.counted.required_notices.iter().filter(|notice| !notice.is_posted()) {
         let is_frozen = matches!(notice.status, PostingStatus::Unposted { .. });
@@ -194,6 +194,7 @@ fn list_notice_tasks(facts: &PollFacts<'_>) -> Result<Vec<Task>> {
         task.details.extend(petitions::explain_posting_day(poll, history, notice.phase, task.due));
         tasks.push(match (notice.kind, poll.phase()) {
             (Kind::Meeting, Phase::Announced) => {
+                task.details.extend(road::describe_late_notice(poll, now)?);
                 Task { stakes: Stakes::Vote, law: Some(poll.rules.rules().notice_days.with_value(())), ..task }
             }
             (_, Phase::Draft) => task.with_stakes(Stakes::Usual),

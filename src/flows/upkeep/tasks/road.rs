@@ -93,10 +93,13 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
     if facts.is_step_held() || !is_period_over(ctx, facts, period, now)? {
         return Ok(None);
     }
-    if poll.election().is_some() && !has_candidates {
-        return Ok(Some(words::OPEN_NOMINATION.build().with_step(StepAction::OpenNomination)));
-    }
-    Ok(find_question_task(poll).is_none().then(|| words::ANNOUNCE.build().with_step(StepAction::Announce)))
+    let task = if poll.election().is_some() && !has_candidates {
+        Some(words::OPEN_NOMINATION.build().with_step(StepAction::OpenNomination))
+    } else {
+        find_question_task(poll).is_none().then(|| words::ANNOUNCE.build().with_step(StepAction::Announce))
+    };
+    let waits_since = poll.period_end(period).filter(|end| *end <= now).map(|end| polls::local_day(poll, end)).transpose()?;
+    Ok(task.map(|task| Task { waits_since, ..task }))
 }
 
 fn find_nomination_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
@@ -121,7 +124,6 @@ pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Milli
     let mut templates = in_order.into_iter().filter(|(refusal, _)| missing.contains(refusal)).map(|(_, template)| template);
     let Some(template) = templates.next() else { return Ok(None) };
     let mut task = template.build().with_due(find_eve_of_voting(poll)?);
-    task.details.extend(describe_late_notice(poll, now)?);
     if poll.course.announced().is_some_and(|meeting| meeting.opens <= now) {
         let words = [
             "原定的开始时间已经过了。办完剩下的几步才能开始投票，截止时间不会因此推后。",
@@ -136,11 +138,15 @@ pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Milli
         ];
         task.details.push(words.map(str::to_owned));
     }
+    // Until it hangs, the notice's own task says this.
+    if polls::notice_posted_since(poll).is_some() {
+        task.details.extend(describe_late_notice(poll, now)?);
+    }
     Ok(Some(task))
 }
 
 /// The decision about a late notice is a task only once everything is locked, but has to be known before.
-fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Text<String>>> {
+pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Text<String>>> {
     let Some(late) = poll.find_late_notice(now) else { return Ok(None) };
     let (today, rules) = (polls::local_day(poll, now)?, poll.rules.rules());
     if late.last_day < today {
@@ -156,11 +162,11 @@ fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Text<String>>
     Ok(Some([
         format!(
             "会议公告没有按时贴好：从{since_zh}算，公告期到{last_zh}才满{holiday_zh}。投票不会自动开始，截止时间也不推后。\
-             全部锁定以后，可以等期满再开始，或者公开写明理由、提前开始。"
+             全部锁定以后，可以等期满再开始，或者公开写明理由、提前开始。请在公告栏和业主群里告诉业主。"
         ),
         format!(
             "The notice was late: from {since_en}, it has to hang until {last_en}{holiday_en}. The voting will not begin by itself, and \
-             its end does not move. Once all is locked, begin it after that day, or earlier with a public reason."
+             its end does not move. Once all is locked, begin it after that day, or earlier with a public reason. Tell the owners."
         ),
     ]))
 }

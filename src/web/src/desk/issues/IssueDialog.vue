@@ -219,6 +219,7 @@ function quoteResolution(resolution: string): void {
         <label v-if="!issue.withdrawn_at" class="tick"
           ><input v-model="fields.closes" type="checkbox" />{{ say(issue.list ? T.markResolved : T.closeIssue) }}</label
         >
+        <p v-if="fields.text && !fields.closes && !issue.withdrawn_at && !issue.list" class="hint">{{ say(T.dueRunsOn) }}</p>
         <FormProblem :problem="problem" />
         <p class="hint">{{ say(T.publishedAtOnce) }} {{ say(isToldBySms('issue') ? T.raiserIsTold : T.raiserIsNotTold) }}</p>
       </form>

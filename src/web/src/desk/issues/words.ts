@@ -28,6 +28,10 @@ export const T = {
   reply: said('进展或答复（会公开）', 'Progress or answer (published)'),
   replyHint: said('办到哪一步，结果怎样。不写业主的姓名、房号、电话。', 'How far it is, or what came of it. No owner’s name, flat or phone number.'),
   replyAuthor: said('这段话是谁说的', 'Whose words these are'),
+  dueRunsOn: said(
+    '不办结，写的就只算进展；过了最终答复期限，业主会看到“已超期”。',
+    'Until it is closed, a reply counts as progress only, and owners see when the day has passed.',
+  ),
   closeIssue: said('事情已经办完，办结这个问题', 'It is done: close this issue'),
   markResolved: said(
     '这是最后的答复，异议记为已答复（还在商量的，不要勾）',

@@ -45,8 +45,10 @@ const findDueDate = (wanted: Meeting['deadlines'][number]['duty']): string | und
   meetingQuery.value?.deadlines.find(({ duty }) => duty === wanted)?.due;
 const deadlineText = computed(() => {
   if (nextStep.value === 'agenda' && meetingQuery.value?.demanded_on) return say(T.postSoon);
-  const due = findDueDate(nextStep.value === 'agenda' ? 'post_agenda' : 'post_resolutions');
-  return due && say(byDay(due));
+  const duty = nextStep.value === 'agenda' ? 'post_agenda' : 'post_resolutions';
+  const [line] = listTasks(place.community.value, ({ kind, subject, urgency }) => kind === duty && subject === id && urgency === 'overdue');
+  const [due, overdue] = [findDueDate(duty), line?.task.when];
+  return due && [byDay(due), ...(overdue ? [overdue] : [])].map((words) => say(words)).join(' · ');
 });
 const demandWarning = computed(() => {
   const meeting = meetingQuery.value;

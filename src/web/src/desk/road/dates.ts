@@ -133,13 +133,13 @@ export function listPlanned(plan: readonly Schema<'PlanStage'>[], road?: Schema<
 export function listDates(poll: Schema<'Poll'>, road: Schema<'PollRoad'>, tasks: readonly Schema<'EstateTask'>[], groupUntil?: string): Dates {
   if (hasLapsed(tasks, poll.id) || road.state === 'cancelled') return { spans: [], milestones: [] };
   const planned = listPlanned(road.plan, road);
-  const [spans, milestones] = [[...planned.spans], [...planned.milestones]];
+  const [spans, milestones]: [Span[], Milestone[]] = [[...planned.spans], []];
   const closes = closeOf(poll);
   if (poll.meeting && closes) {
     const [first, last] = [dayAt(poll.periods.find(({ period }) => period === 'vote_window')?.began ?? poll.meeting.opens), lastDayBefore(closes)];
-    spans.push({ kind: 'voting', first, last });
+    if (!road.start_delayed) spans.push({ kind: 'voting', first, last });
     const [name, brief] = road.start_delayed
-      ? [said('原定开始投票，现已推迟', 'Voting was to begin, and is delayed'), said('原定', 'was due')]
+      ? [said('原定开始投票，开始时间待定', 'Voting was to begin; its start is open'), said('原定', 'was due')]
       : [said('投票开始', 'Voting begins'), said('投票', 'opens')];
     milestones.push({ day: first, name, brief });
     milestones.push({ day: last, name: said('投票截止', 'Voting ends'), brief: said('截止', 'closes') });
@@ -164,5 +164,6 @@ export function listDates(poll: Schema<'Poll'>, road: Schema<'PollRoad'>, tasks:
     const name = said('筹备期限：投票最好在这天以前截止', 'The preparatory group’s time is up: best end the voting by then');
     milestones.push({ day: dayFrom(groupUntil), name, brief: said('筹备期限', 'limit') });
   }
-  return { spans, milestones: milestones.sort((one, other) => one.day - other.day) };
+  // On one day, what is planned follows what is fixed: the result follows the end of the voting.
+  return { spans, milestones: [...milestones, ...planned.milestones].sort((one, other) => one.day - other.day) };
 }

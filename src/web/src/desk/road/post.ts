@@ -33,7 +33,7 @@ export function writePollPost({ poll, road: { state, start_delayed: isDelayed } 
   if (!news || hasLapsed(tasks, poll.id)) return undefined;
   const closes = closeOf(poll);
   const opens = poll.meeting ? moment(poll.meeting.opens).zh : '';
-  const start = isDelayed ? said(`原定 ${opens} 开始投票，现已推迟，请留意通知`, 'Voting is delayed') : said(`${opens} 开始投票`, 'Voting begins');
+  const start = isDelayed ? said(`原定 ${opens} 开始投票，开始时间待定，请留意通知`, 'Voting is delayed') : said(`${opens} 开始投票`, 'Voting begins');
   const voting =
     (state === 'announced' || state === 'open') && poll.meeting && closes
       ? [...(state === 'announced' ? [start] : []), said(`${deadline(closes).zh} 截止`, 'Voting ends'), KEEP_SLIP]

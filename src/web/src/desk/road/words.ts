@@ -18,8 +18,15 @@ const BEGIN_AFTER_WAIT: StepWords = {
   fixes: said('投票开始以后不能停下来重来，只能取消。', 'A voting that has begun can only be cancelled.'),
 };
 
-export const findStepWords = ({ action, blockers }: Schema<'NextStep'>): StepWords | undefined =>
-  action === 'open' && blockers.length === 0 ? BEGIN_AFTER_WAIT : STEP_WORDS[action];
+/** 照常 alone would sound like the lawful way. */
+const BEGIN_EARLY = said('不等期满，照常开始投票', 'Begin the voting without waiting');
+
+export function findStepWords({ action, blockers }: Schema<'NextStep'>): StepWords | undefined {
+  const words = STEP_WORDS[action];
+  if (action !== 'open' || !words) return words;
+  if (blockers.length === 0) return BEGIN_AFTER_WAIT;
+  return blockers.some(({ code }) => code === 'period_runs') ? { ...words, name: BEGIN_EARLY } : words;
+}
 
 export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
   publish_roll: {
@@ -150,7 +157,7 @@ export const T = {
   allDates: said('全部日程', 'All dates'),
   plannedDates: said('预计的日子会随实际进度变动', 'expected days move with the actual progress'),
   howDaysCount: said(
-    '公示期从贴好的第二天算起；它的最后一天是休息日的，顺延到下一个工作日。',
+    '公示期从贴好的第二天算起；它的最后一天是休息日的，顺延到下一个工作日（调休上班的周末也算工作日）。',
     'The day of posting is not counted, and a period that would end on a rest day ends on the next working day.',
   ),
   proposed: said('预计', 'expected'),
@@ -224,7 +231,7 @@ export const NEXT = {
   deliver: said('把投票通知单送到每一户', 'Deliver a slip to every home'),
   waitsForVoting: said('等投票开始', 'Waiting for the voting to begin'),
   isFinal: said('结果已经生效', 'The result is final'),
-  startDelayed: said('投票推迟了，不会自动开始，要等负责人来开始。', 'The voting is delayed. It will not begin by itself; the chair has to begin it.'),
+  startDelayed: said('投票不会自动开始，要等负责人来开始。', 'The voting will not begin by itself; the chair has to begin it.'),
   opensByItself: said('到时间投票会自动开始。', 'The voting begins by itself at its time.'),
   voting: said('业主正在投票', 'Voting is open'),
   auditLater: said('计票完成以后，可以核对全部记录。', 'Once the count is done, the whole record can be checked.'),

@@ -62,7 +62,7 @@ export const T = {
   answered: said('已答复', 'answered'),
   unresolved: said('未解决', 'unresolved'),
   responsibleParty: said('由谁办理', 'Responsible'),
-  answerDue: said('答复期限', 'Answer due'),
+  answerDue: said('最终答复期限', 'Final answer due'),
   firstDue: said('原定期限', 'First due'),
   raisedOn: said('提出时间', 'Raised on'),
   progress: said('进展和答复', 'Progress and answer'),

@@ -27,7 +27,7 @@ function describePoll({ state, opens, closes, never_began: neverBegan, start_del
   }
   if (state === 'announced' && opens) {
     const { zh, en } = short(day(opens));
-    return isDelayed ? said(`原定${zh}投票，现已推迟`, `Planned for ${en}, and delayed`) : said(`${zh}开始投票`, `Voting begins on ${en}`);
+    return isDelayed ? said(`原定${zh}投票，开始时间待定`, `Planned for ${en}; the start is not fixed`) : said(`${zh}开始投票`, `Voting begins on ${en}`);
   }
   return RUNNING_STATES[state];
 }

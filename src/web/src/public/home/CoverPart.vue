@@ -37,7 +37,7 @@ const ends = computed(() => {
   return times[poll.state];
 });
 
-/** Until the photos of its notice are in, nobody should rely on a period's end. */
+/** A period can still grow longer until the photos of its notice are in. */
 const awaitsPhotos = computed(() => poll.periods.some((own) => own.lacks_photos && own.period !== 'notice'));
 
 /** The timer and the cache of the poll need a moment, so a start is late only after this many milliseconds. */
@@ -47,8 +47,17 @@ const until = computed((): Said | undefined => {
   const [from, to] = [short(moment(ends.value)), short(deadline(ends.value))];
   if (poll.state === 'announced' && Date.parse(ends.value) + GRACE_MS < now.value)
     return said(`原定 ${from.zh} 开始，现在还没有开始`, `Planned for ${from.en}, but not begun yet`);
-  if (poll.start_delayed) return said(`原定 ${from.zh} 开始；公告没有按时贴，可能推迟`, `Planned for ${from.en}; the notice was late, so it may begin later`);
-  if (awaitsPhotos.value) return said('公告贴好以后才开始算公示期', 'The period begins once the notice hangs');
+  const notice = period(poll, 'notice');
+  if (poll.start_delayed && notice?.ends && !notice.lacks_photos) {
+    const end = short(deadline(notice.ends));
+    return said(
+      `原定 ${from.zh} 开始；公告贴晚了，${end.zh} 才期满，开始时间待定`,
+      `Planned for ${from.en}; the notice hangs until ${end.en}, so the start is not fixed`,
+    );
+  }
+  if (poll.start_delayed)
+    return said(`原定 ${from.zh} 开始；公告没有按时贴，开始时间待定`, `Planned for ${from.en}; the notice was late, so the start is not fixed`);
+  if (awaitsPhotos.value) return Date.parse(ends.value) > now.value ? said(`至少到 ${to.zh}`, `at least until ${to.en}`) : undefined;
   if (poll.state === 'announced') return said(`${from.zh} 开始投票`, `The voting begins ${from.en}`);
   if (poll.state === 'open') return said(`${to.zh} 截止`, `Ends ${to.en}`);
   if (poll.state === 'nominating' && Date.parse(ends.value) < now.value)

@@ -15,7 +15,7 @@ import RelayNote from '../parts/RelayNote.vue';
 import StruckNote from '../parts/StruckNote.vue';
 import { linkTo } from '../place.ts';
 import { now, type Poll } from '../poll.ts';
-import { reached, rollHangs, type Stop } from '../states.ts';
+import { period, reached, rollHangs, type Stop } from '../states.ts';
 import TurnoutNow from '../turnout/TurnoutNow.vue';
 import { isWide } from '../wide.ts';
 import { ACTIONS, LAPSED, MEANING, PART_NAMES, slipsWithin, W } from '../words.ts';
@@ -43,7 +43,7 @@ watch(() => poll, () => void result.again());
 
 const offers = computed(() => offersOf(poll, now.value));
 const meaning = computed(() => {
-  if (poll.state === 'roll_published' && !rollHangs(poll, now.value)) return W.rollIsOver;
+  if (poll.state === 'roll_published' && !rollHangs(poll, now.value) && !period(poll, 'roll')?.lacks_photos) return W.rollIsOver;
   return poll.extent && poll.state === 'announced' ? slipsWithin(extentSaid(poll.extent)) : MEANING[poll.state as Stop];
 });
 const isCancelled = computed(() => poll.state === 'cancelled');

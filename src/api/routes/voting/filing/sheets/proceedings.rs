@@ -40,9 +40,11 @@ pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<
     }
     report.add_heading("一、经过");
     if let Some((meeting, ends)) = poll.course.announced().zip(poll.course.ends()) {
+        let late_start = poll.course.begins().filter(|at| *at != meeting.opens);
+        let actual = late_start.map(|at| format!("，实际于 {} 开始", source.format_time(at))).unwrap_or_default();
         let [opens, ends] = [meeting.opens, ends].map(|at| source.format_time(at));
         report.add_text(format!(
-            "会议公告写明 {opens} 开始投票；投票到 {ends} 为止。下表是各步在网上办理的时间；公示期从公告贴好算起。"
+            "会议公告写明 {opens} 开始投票{actual}；投票到 {ends} 为止。下表是各步在网上办理的时间；公示期从公告贴好算起。"
         ));
     }
     let steps = polls::list_steps(ctx, poll, -1, i64::MAX)?;
