@@ -163,8 +163,11 @@ impl Demo {
 
     /// Clicks twice on one of the tour's buttons and waits. Returns the tour's state.
     fn job(&self, name: &str) -> Value {
-        for _ in 0..2 {
-            assert_eq!(self.post(&format!("api/demo/{name}"), &Value::Null).0, 202);
+        assert_eq!(self.post(&format!("api/demo/{name}"), &Value::Null).0, 202);
+        match minreq::post(format!("{}/api/demo/{name}", self.origin)).with_timeout(60).send() {
+            Ok(second) => assert_eq!(second.status_code, 202),
+            // The first click may have begun to replace the service.
+            Err(error) => assert_eq!(name, "restart", "{error}"),
         }
         let begun = Instant::now();
         loop {
