@@ -152,6 +152,10 @@ fn a_cancelled_poll_remembers_when_its_notice_was_hung(server: &Server) {
     let (mut poll, notice) = prepared(server, &json!({}));
     poll.wait(server, 2 * DAY);
     hangs(&poll, &notice, BOARDS[1]);
+    // It hung in time, though one that is hung today would not.
+    poll.wait(server, 10 * DAY);
+    let estate = server.get(&format!("/api/v1/public/communities/{}", poll.community)).ok(200);
+    assert_eq!((&estate["polls"][0]["state"], &estate["polls"][0]["start_delayed"]), (&json!("announced"), &Value::Null));
     let periods = poll.chair.get(&poll.path).ok(200)["periods"].take();
     assert_eq!(poll.step("cancel", &json!({ "reason": "事项写错了" }))["periods"], periods);
 }

@@ -350,7 +350,16 @@ pub(crate) fn page(ctx: &mut Context<'_>, access: &CommunityAccess, after: (Mill
 /// Returns a page of a community's public polls. Fails with [`Error::NotFound`] if the community does not exist.
 pub(crate) fn public_page(ctx: &mut Context<'_>, community: &str, after: (Millis, &str), limit: i64) -> Result<Vec<Poll>> {
     community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
-    poll::page(ctx.conn, community, true, after, limit)?.into_iter().map(|row| Poll::read_for_list(ctx, row)).collect()
+    let mut polls = Vec::new();
+    for row in poll::page(ctx.conn, community, true, after, limit)? {
+        let mut poll = Poll::read_for_list(ctx, row)?;
+        // Its notice decides whether it begins at its time.
+        if poll.phase() == Phase::Announced {
+            reasons::reload_notice(ctx, &mut poll)?;
+        }
+        polls.push(poll);
+    }
+    Ok(polls)
 }
 
 /// Returns a page of the public polls of all communities, newest first. The cursor consists of a time and an id.
