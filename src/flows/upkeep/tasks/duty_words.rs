@@ -92,7 +92,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         },
         Duty::PostResolutions => Wording {
             title: ["填好会议记录，公告会议结果", "Enter the minutes and post the outcome"],
-            hint: ["没有开成的，请改期或取消", "If it was not held, move or cancel it"],
+            hint: ["如果没有开成，请改期或取消", "If it was not held, move or cancel it"],
             button: ["去填写", "Enter"],
             screen: Screen::Estate("meetings/ID"),
         },

@@ -108,7 +108,7 @@ itOnBothEngines('a member sells the flat', async (program) => {
     .getByRole('link', { name: /^业委会/ })
     .first()
     .click();
-  await owner.page.getByText('本届的变动').waitFor();
+  await owner.page.getByText('委员的离任和补入').waitFor();
   await owner.page.locator('.faces').getByText(ALTERNATE).waitFor();
   expect(await owner.page.locator('.faces').innerText()).not.toContain(SELLER);
   await shoot(owner.page, 'estate-committee');

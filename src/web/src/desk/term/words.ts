@@ -135,7 +135,7 @@ export const T = {
     '现在只是建好一次表决的草稿，公示名册以前业主看不到。',
     'This only creates the draft of a vote. Owners see nothing until its roll is published.',
   ),
-  changes: said('本届的变动', 'Changes in this term'),
+  changes: said('委员的离任和补入', 'Who left and who joined'),
   viewNotice: said('查看、打印公告', 'See and print the notice'),
   printNotice: said('打印公告', 'Print the notice'),
   eventWithdrawn: said('已经公告更正。请到“公告栏”里打印出来张贴。', 'A correction is posted. Print it from the board and hang it up.'),

@@ -30,7 +30,7 @@ const T = {
   tooFewMembers: said('在任委员人数不足，需要重新选举。', 'Too few members are left, so a new committee has to be elected.'),
   members: said('委员', 'Members'),
   alternates: said('候补委员', 'Alternates'),
-  changes: said('本届的变动', 'Changes in this term'),
+  changes: said('委员的离任和补入', 'Who left and who joined'),
   leftSeat: said('离任', 'left'),
   tookSeat: said('出任委员', 'took a seat'),
   election: said('查看选举结果', 'See the election’s result'),
