@@ -17,9 +17,9 @@ const emit = defineEmits<{ act: [Action] }>();
 const [place, route, router] = [usePlace(), useRoute(), useRouter()];
 // Changes that wait for confirmation have their own card above, and members are invited at their seats.
 const isOfTerm = ({ area, kind }: Schema<'EstateTask'>): boolean => area === 'term' && kind !== 'term_proposals' && kind !== 'invite_members';
-/** The tasks of a draft take the place of the duty to begin that election. */
-const isOfElection = ({ poll }: Schema<'EstateTask'>): boolean => term.outlook?.polls.some(({ id }) => id === poll) ?? false;
-const lines = computed(() => listTasks(place.community.value, (task) => isOfTerm(task) || isOfElection(task)));
+/** Those of a running election or recall: a draft's tasks take the place of the duty to begin it. */
+const isOfTermPoll = ({ poll }: Schema<'EstateTask'>): boolean => term.outlook?.polls.some(({ id }) => id === poll) ?? false;
+const lines = computed(() => listTasks(place.community.value, (task) => isOfTerm(task) || isOfTermPoll(task)));
 const showsAll = ref(false);
 
 function findAction(task: Schema<'EstateTask'>): Action | undefined {

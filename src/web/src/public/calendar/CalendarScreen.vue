@@ -8,7 +8,7 @@ import { query, type Page, type RowOf } from '../../base/asked.ts';
 import { day, dayNamed, deadline, moment } from '../../base/figures.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { now, path, type Poll } from '../poll.ts';
-import { reached, type Stop } from '../states.ts';
+import { period, reached, type Stop } from '../states.ts';
 
 const { poll } = defineProps<{ poll: Poll }>();
 /** Its days stay in sight as evidence, but no longer hold. */
@@ -92,7 +92,7 @@ const lacks = (year: number): Said =>
     `规则里没有 ${year} 年的放假安排（国务院在 ${year - 1} 年 11 月公布），日期算不出来；由负责人写明理由后继续，理由会公开。`,
     `The rules lack the holidays of ${year}, which the State Council announces in November ${year - 1}, so the date cannot be computed; the chair goes on with a published reason.`,
   );
-const nameOf = (name: string): Said => poll.periods.find(({ period }) => period === name)?.name ?? W.otherPeriod;
+const nameOf = (name: string): Said => period(poll, name)?.name ?? W.otherPeriod;
 </script>
 
 <template>
@@ -100,7 +100,7 @@ const nameOf = (name: string): Said => poll.periods.find(({ period }) => period 
     <h2 id="voting">{{ say(isCancelled ? W.voidVoting : W.voting) }}</h2>
     <dl class="facts">
       <dt>{{ say(poll.start_delayed ? W.wasDue : W.opens) }}</dt>
-      <dd>{{ say(moment(poll.periods.find(({ period }) => period === 'vote_window')?.began ?? poll.meeting.opens)) }}</dd>
+      <dd>{{ say(moment(period(poll, 'vote_window')?.began ?? poll.meeting.opens)) }}</dd>
       <dt>{{ say(W.closes) }}</dt>
       <dd>{{ say(deadline(poll.meeting.closes)) }}</dd>
     </dl>
