@@ -4481,6 +4481,9 @@ paths:
                       - title
                       - state
                       properties:
+                        decided_nothing:
+                          type: boolean
+                          description: Whether the count has left every question undecided.
                         id:
                           type: string
                         never_began:
@@ -4783,10 +4786,13 @@ paths:
     post:
       tags:
       - polls
-      summary: Restart a cancelled poll.
+      summary: Restart a cancelled poll, or ask again what a poll left undecided.
       description: |-
         Creates a draft with the same texts, questions, rules and contact, and all nominations that were neither rejected nor
         withdrawn. The community's roll is published again, and all periods restart. Only the chair may do this.
+
+        After a published result, the draft has only the undecided questions, always a title of its own, and the arrangements that any
+        next vote takes over. The road's `can_repeat` says whether there are such questions.
       operationId: polls_begin_again
       parameters:
       - name: community
@@ -20917,6 +20923,9 @@ paths:
                       - title
                       - state
                       properties:
+                        decided_nothing:
+                          type: boolean
+                          description: Whether the count has left every question undecided.
                         id:
                           type: string
                         never_began:
@@ -28477,6 +28486,13 @@ components:
           type: string
           format: date-time
           description: When the voting ends. Missing until the date is announced.
+        decided_nothing:
+          type: boolean
+          description: Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file.
+        expected_start:
+          type: string
+          format: date
+          description: 'After a late notice: the day after its period, on which the chair can begin the voting.'
         id:
           type: string
         never_began:
@@ -34815,6 +34831,9 @@ components:
       - title
       - state
       properties:
+        decided_nothing:
+          type: boolean
+          description: Whether the count has left every question undecided.
         entitled:
           $ref: '#/components/schemas/Counted'
           description: The number and floor area of the owners who may vote. Missing until voting starts.
@@ -36943,9 +36962,16 @@ components:
       - plan
       - warnings
       properties:
+        can_repeat:
+          type: boolean
+          description: Whether the published result leaves questions open that `begin-again` would ask, and no later poll does.
         counting:
           $ref: '#/components/schemas/CountingNow'
           description: The progress of the count. Present only after the voting.
+        expected_start:
+          type: string
+          format: date
+          description: 'After a late notice: the day after its period, on which the chair can begin the voting.'
         extension_ends:
           type: array
           items:
@@ -36964,6 +36990,9 @@ components:
         proposed_voting:
           $ref: '#/components/schemas/ProposedVoting'
           description: The voting dates that would be suggested if the meeting were announced today. Missing after the announcement.
+        repeated_by:
+          type: string
+          description: The id of the later poll that asks such a question.
         start_delayed:
           type: boolean
           description: Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
@@ -37070,6 +37099,9 @@ components:
         created_at:
           type: string
           format: date-time
+        decided_nothing:
+          type: boolean
+          description: Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file.
         extent:
           type: array
           items:
@@ -37194,6 +37226,9 @@ components:
       - opening_lacks
       - tasks
       properties:
+        decided_nothing:
+          type: boolean
+          description: Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file.
         opening_lacks:
           type: array
           items:
@@ -37779,6 +37814,10 @@ components:
           community_name:
             type: string
             description: The name by which the community is commonly known.
+          expected_start:
+            type: string
+            format: date
+            description: 'After a late notice: the day after its period, on which the chair can begin the voting.'
           losses:
             type: array
             items:

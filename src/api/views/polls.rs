@@ -349,6 +349,10 @@ pub(in crate::api) struct PollSummary {
     began_from: Option<String>,
     state: Phase,
     state_name: BilingualText,
+    /// Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    decided_nothing: bool,
     /// The round number, starting at 1. It increases when the poll returns to an earlier state or a list is published again.
     round: u32,
     rules: RuleSetSummary,
@@ -432,6 +436,7 @@ impl From<&polls::Poll> for PollSummary {
             began_from: poll.origin.previous_poll_id.clone(),
             state: course.phase(),
             state_name: course.phase().names().into(),
+            decided_nothing: poll.has_decided_nothing(),
             round: course.version(),
             rules: RuleSetSummary { id: rules.id.clone(), name: rules.name.clone(), digest: poll.rules.digest().to_string() },
             roll: course.roll().map(|roll| PublishedRoll {
@@ -508,6 +513,9 @@ pub(in crate::api) struct PublicPoll {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     start_delayed: bool,
+    /// After a late notice: the day after its period, on which the chair can begin the voting.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    expected_start: Option<String>,
     /// Whether the roll has corrections that are currently public.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
@@ -606,6 +614,7 @@ impl PublicPoll {
             rehearsal: community.rehearsal_of.is_some(),
             never_began: false,
             start_delayed: false,
+            expected_start: None,
             takes_requests: false,
             slip_by_sms: false,
             roll_corrected: false,
@@ -630,7 +639,8 @@ impl PublicPoll {
 
     /// Sets whether the voting's start is delayed, and whether its time has passed without its opening.
     pub(in crate::api) fn with_delay(self, poll: &polls::Poll, now: i64) -> Self {
-        Self { never_began: poll.has_lapsed(now), start_delayed: poll.is_start_delayed(now), ..self }
+        let expected_start = poll.find_expected_start(now).map(|day| day.to_string());
+        Self { never_began: poll.has_lapsed(now), start_delayed: poll.is_start_delayed(now), expected_start, ..self }
     }
 
     /// Sets whether the roll has public corrections.

@@ -58,6 +58,7 @@ pub(crate) struct PollOverview {
     pub(crate) id: String,
     pub(crate) title: String,
     pub(crate) phase: Phase,
+    pub(crate) has_decided_nothing: bool,
     /// `None` until voting starts.
     pub(crate) turnout: Option<Turnout>,
 }
@@ -176,7 +177,7 @@ fn group_by<T>(rows: Vec<T>, key: impl Fn(&T) -> &String) -> HashMap<String, Vec
     groups
 }
 
-/// Builds the active polls of some estates, each with its extent and its first round.
+/// Builds the active polls of some estates, each with its extent, its first round and its decisions.
 fn load_polls(ctx: &mut Context<'_>, estates: &[&str]) -> Result<Vec<Poll>> {
     let mut rows = overview::active_polls(ctx.conn, estates)?;
     rows.sort_by(|one, other| (one.created_at, &one.id).cmp(&(other.created_at, &other.id)));
@@ -190,6 +191,7 @@ fn load_polls(ctx: &mut Context<'_>, estates: &[&str]) -> Result<Vec<Poll>> {
         }
         polls.push(poll);
     }
+    polls::load_decisions(ctx, &mut polls)?;
     Ok(polls)
 }
 
@@ -294,7 +296,13 @@ fn to_poll_overview(poll: &Poll, turnouts: &[TurnoutRow]) -> Result<PollOverview
         }
         None => None,
     };
-    Ok(PollOverview { id: poll.row.id.clone(), title: poll.title_with_extent(), phase: poll.phase(), turnout })
+    Ok(PollOverview {
+        id: poll.row.id.clone(),
+        title: poll.title_with_extent(),
+        phase: poll.phase(),
+        has_decided_nothing: poll.has_decided_nothing(),
+        turnout,
+    })
 }
 
 fn list_deadlines(facts: &EstateFacts<'_>, tasks: &[Task], proposals: &[&Proposal], now: Millis) -> Result<Vec<Deadline>> {

@@ -7,6 +7,7 @@ use serde_json::Value;
 use zeroize::Zeroizing;
 
 use crate::assembly::course::Phase;
+use crate::assembly::filing::list_papers;
 use crate::flows::accounts::audit::{self, Action};
 use crate::flows::base::column;
 use crate::flows::base::files::{self, Kind, Owner, SanitisedFile};
@@ -70,7 +71,11 @@ pub(crate) fn check_access(
             || operation == Operation::Remove && (folder == OFFLINE_FORMS_FOLDER || poll.phase() > Phase::Closed)
     } else {
         require_right(Right::SeeFiling, Right::Prepare)?;
-        if folder != filing::ANSWER_FOLDER && !filing::checklist(ctx, poll)?.iter().any(|item| item.folder == folder) {
+        let is_standard = list_papers(&poll.items, poll.rules.rules()).iter().any(|paper| paper.key == folder);
+        if !is_standard
+            && folder != filing::ANSWER_FOLDER
+            && !filing::checklist(ctx, poll)?.iter().any(|item| item.folder == folder)
+        {
             return Err(Error::NotFound);
         }
         operation == Operation::Remove && poll.phase() == Phase::Filed

@@ -18,6 +18,7 @@ pub(crate) mod opening;
 pub(crate) mod own_objections;
 pub(crate) mod paper;
 pub(crate) mod polls;
+pub(crate) mod repeat;
 pub(crate) mod restart;
 pub(crate) mod review;
 pub(crate) mod secrecy;

@@ -7,15 +7,16 @@
 use crate::assembly::course::{CourseRefusal, Phase};
 use crate::flows::accounts::audit::{self, Action as Entry};
 use crate::flows::voting::polls::Poll;
-use crate::flows::voting::{nominations, polls, ties};
+use crate::flows::voting::{nominations, polls, repeat, ties};
 use crate::flows::{CommunityAccess, Context, Refusal, Result};
 use crate::store::voting::poll;
 
 /// Creates a new poll from a cancelled one. If the cancelled poll was a re-vote or a run-off, the new one is created from
-/// the first round.
+/// the first round. A poll that was counted can only be [repeated](repeat).
 pub(crate) fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, cancelled: &Poll, wants_new_title: bool) -> Result<Poll> {
     if cancelled.phase() != Phase::Cancelled {
-        return Err(Refusal::Course(CourseRefusal::WrongPhase(cancelled.phase())).into());
+        let refusal = Refusal::Course(CourseRefusal::WrongPhase(cancelled.phase()));
+        return repeat::begin(ctx, access, cancelled)?.ok_or_else(|| refusal.into());
     }
     if let Some(tied) = &cancelled.revote_of {
         let tied_poll = polls::lock(ctx, access, tied)?;

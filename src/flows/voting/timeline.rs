@@ -102,10 +102,7 @@ pub(crate) fn load_timeline(ctx: &mut Context<'_>, access: &CommunityAccess, pol
         }
         Phase::Announced => {
             // The timer judges a notice by the announced time. The chair can begin without a reason once its period is over.
-            let has_waited = poll
-                .find_late_notice(ctx.now)
-                .zip(polls::local_day(poll, ctx.now).ok())
-                .is_some_and(|(late, today)| late.last_day < today);
+            let has_waited = poll.find_late_notice(ctx.now).is_some_and(|late| late.is_over);
             Some(build_start_voting_step(if has_waited { Actor::Person(Role::Chair) } else { Actor::Schedule }, ctx, poll)?)
         }
         _ => None,

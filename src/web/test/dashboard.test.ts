@@ -9,6 +9,7 @@ import { findFilingDay, findPeriodStart, listDates, listPlanned, nameDay } from 
 import { findNextStep } from '../src/desk/road/next-step.ts';
 import type { Progress } from '../src/desk/road/progress.ts';
 import { findRemovedBlocker } from '../src/desk/road/remedies.ts';
+import { isTermTask, type Term } from '../src/desk/term/term.ts';
 import { toLine } from '../src/desk/today/task-line.ts';
 import { forecastTotals, listDays } from '../src/desk/voting/days.ts';
 import { listLevels } from '../src/desk/voting/heat.ts';
@@ -113,6 +114,27 @@ it('a vote that never began has no post for the owners’ group', () => {
   expect([postWith('another')?.lines.length, postWith('p')]).toEqual([1, undefined]);
 });
 
+it('a vote that decided nothing offers no filing, and is not called final', () => {
+  const progress = at({ state: 'final', can_repeat: true, next: { action: 'file', ready: true, blockers: [] } });
+  const undecided = { ...progress, poll: { ...progress.poll, decided_nothing: true } };
+  expect(withoutTask(progress)).toMatchObject({ heading: { zh: '结果已经生效' }, step: 'aside' });
+  const { heading, lines, step } = withoutTask(undecided);
+  expect([heading.zh, lines.length, step]).toEqual(['这次表决没有形成决定', 2, undefined]);
+  expect(writePollPost(undecided)?.lines.join()).toContain('没有形成决定');
+});
+
+it('the committee’s screen has the tasks of its elections, also of one that failed', () => {
+  const term = { outlook: { polls: [{ id: 'by-election' }] } } as Term;
+  const tasks = [
+    createTask('publish_roll', { poll: 'by-election' }),
+    createTask('announce', { poll: 'company' }),
+    createTask('elect_again', { poll: 'failed' }),
+    createTask('invite_members', { area: 'term' }),
+    createTask('fill_seat', { area: 'term' }),
+  ];
+  expect(tasks.filter((task) => isTermTask(task, term)).map(({ kind }) => kind)).toEqual(['publish_roll', 'elect_again', 'fill_seat']);
+});
+
 it('a planned period is shaded from the day on which its notice hangs, and a vote that never began has no days', () => {
   const plan: Schema<'PlanStage'>[] = [{ state: 'candidates_published', from: '2027-01-19', post_by: '2027-01-21', until: '2027-01-28', provisional: false }];
   expect(listPlanned(plan).spans.map(({ kind, first, last }) => [kind, nameDay(first).zh, last - first])).toEqual([['expected', '1月21日', 7]]);
@@ -135,6 +157,10 @@ it('the result follows the end of the voting on its day, and a delayed start is 
   expect([spans.length, milestones.map(({ name }) => name.zh)]).toEqual([1, ['投票开始', '投票截止', '公布结果']]);
   expect(listDates(poll, delayed, []).spans).toEqual([]);
   expect(writePollPost({ ...progress, poll, road: delayed })?.lines.join()).toContain('开始时间待定');
+  const expected = { ...delayed, expected_start: '2027-02-03' };
+  expect(writePollPost({ ...progress, poll, road: expected })?.lines.join()).toContain('预计推迟到2月3日');
+  const [start] = listDates(poll, expected, []).milestones;
+  expect([nameDay(start!.day).zh, start?.plan]).toEqual(['2月3日', 'proposed']);
 });
 
 it('days in a year without holidays are shown as provisional', () => {

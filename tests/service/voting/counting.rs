@@ -12,6 +12,7 @@ use yepiao::election::record::{AuditedRecord, Record, RecordStage, ToDecrypt, au
 use crate::stories;
 use crate::support::server::{Answer, Person, Server, program};
 use crate::tool::Tool;
+use crate::upkeep::tasks::{find_task, read_list};
 use crate::voting::casting::world::{Open, rng};
 use crate::voting::notices::begun;
 use crate::voting::opening::{Program, TRUSTEES};
@@ -486,6 +487,8 @@ fn too_few_took_part_and_two_instances_that_slept_count_once(server: &Server) {
     // Both have the same record, though one of them made it.
     let (here, there) = (server.get(&open.path("record")), beside.get(&open.path("record")));
     assert_eq!((here.status, here.etag()), (200, there.etag()));
+    let tasks = read_list(&open.poll.chair, &open.poll.community);
+    assert!(find_task(&tasks, "finish_count")["details"].to_string().contains("离三分之二还差 1 人"), "{tasks}");
     open.opens();
     let result = open.result();
     assert_eq!(result["certified"]["items"][0]["readings"]["by_rule"]["verdict"], "too_few_took_part");
@@ -527,6 +530,19 @@ fn too_few_took_part_and_two_instances_that_slept_count_once(server: &Server) {
     assert_eq!(end(json!({})).status, 409);
     assert_eq!(end(json!({ "override_reason": "公示期满，街道确认" })).ok(200)["state"], "final");
     drop(beside);
+
+    // A poll that decided nothing has no filing, and can be repeated.
+    let (chair, path) = (&open.poll.chair, &open.poll.path);
+    assert_eq!(server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["decided_nothing"], true);
+    let road = chair.get(&format!("{path}/road")).ok(200);
+    assert!(
+        road["can_repeat"] == true && road["plan"].as_array().unwrap().iter().all(|stage| stage["state"] != "filed"),
+        "{road}"
+    );
+    let again = chair.request("POST", &format!("{path}/begin-again")).send().ok(201);
+    assert_eq!((&again["items"], &again["decided_nothing"]), (&chair.get(path).ok(200)["items"], &Value::Null));
+    let road = chair.get(&format!("{path}/road")).ok(200);
+    assert_eq!((&road["can_repeat"], &road["repeated_by"]), (&Value::Null, &again["id"]));
 }
 
 fn who_votes_again_counts_once_and_half_is_no_majority(server: &Server) {

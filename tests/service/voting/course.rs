@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::stories;
 use crate::support::election::{Election, form};
 use crate::support::server::{Answer, Server};
-use crate::upkeep::tasks::{find_task, read_list};
+use crate::upkeep::tasks::{find_task, list_kinds, read_list};
 use crate::voting::notices::{begun, encoded, filled, froze, seen};
 use crate::voting::opening::{Announced, BOARDS, DAY, later, make_key};
 use crate::voting::polls::{DAY as MILLIS, ROLL, Stage, election, matter, rfc3339, time};
@@ -134,6 +134,18 @@ fn after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason(server: 
     let is_advised_to_wait =
         |task: Value| task["title"]["zh"] == "公告贴晚了：等到4月8日再开始投票" && task["urgency"] == "optional";
     assert!(is_advised_to_wait(read_task(&poll)), "{}", read_task(&poll));
+    // The owners learn the day: online at once, and on the boards by a task.
+    let public = format!("/api/v1/public/polls/{}", poll.poll);
+    let estate = server.get(&format!("/api/v1/public/communities/{}", poll.community)).ok(200);
+    assert_eq!([&server.get(&public).ok(200)["expected_start"], &estate["polls"][0]["expected_start"]], ["2026-04-08"; 2]);
+    let is_owed = |poll: &Announced<'_>| list_kinds(&read_list(&poll.chair, &poll.community)).contains(&"post_delay");
+    let title = poll.chair.get(&poll.path).ok(200)["title"].as_str().unwrap().to_owned();
+    for text in ["停水推迟一天".to_owned(), format!("《{title}》推迟开始投票")] {
+        assert!(is_owed(&poll));
+        let entry = json!({ "kind": "notice", "title": "通知", "text": text, "signer": "preparatory_group" });
+        poll.chair.post(&format!("/api/v1/communities/{}/board", poll.community), &entry).ok(201);
+    }
+    assert!(!is_owed(&poll));
     // To wait beyond the announced start is not to be overdue.
     poll.wait(server, 16 * DAY);
     assert!(is_advised_to_wait(read_task(&poll)) && codes(&blockers(&poll)) == ["period_runs"]);

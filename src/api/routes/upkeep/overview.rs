@@ -75,6 +75,10 @@ struct OverviewPoll {
     id: String,
     title: String,
     state: Phase,
+    /// Whether the count has left every question undecided.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    decided_nothing: bool,
     /// The number and floor area of the owners who have voted. Missing until voting starts.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
     took_part: Option<PeopleAndArea>,
@@ -167,9 +171,9 @@ impl From<&Deadline> for OverviewDate {
 }
 
 impl From<PollOverview> for OverviewPoll {
-    fn from(PollOverview { id, title, phase, turnout }: PollOverview) -> Self {
+    fn from(PollOverview { id, title, phase, has_decided_nothing, turnout }: PollOverview) -> Self {
         let (took_part, entitled) = turnout.map(|turnout| (turnout.took_part.into(), turnout.entitled.into())).unzip();
-        Self { id, title, state: phase, took_part, entitled }
+        Self { id, title, state: phase, decided_nothing: has_decided_nothing, took_part, entitled }
     }
 }
 

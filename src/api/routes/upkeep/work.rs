@@ -126,6 +126,10 @@ struct PollWork {
     title: String,
     /// The poll's state.
     state: Phase,
+    /// Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    decided_nothing: bool,
     /// When the current legal period or the nomination period ends.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
     until: Option<String>,
@@ -180,7 +184,8 @@ impl From<PollBacklogs> for PollWork {
         let PollBacklogs { poll, until, opening_blockers: blockers, tasks, .. } = counted;
         let (title, state, until) = (poll.title_with_extent(), poll.phase(), until.map(to_rfc3339));
         let blockers = blockers.into_iter().map(OpeningBlocker::from).collect();
-        Self { poll: poll.row.id, title, state, until, opening_lacks: blockers, tasks: to_task_views(tasks) }
+        let decided_nothing = poll.has_decided_nothing();
+        Self { poll: poll.row.id, title, state, decided_nothing, until, opening_lacks: blockers, tasks: to_task_views(tasks) }
     }
 }
 

@@ -2,10 +2,6 @@
 
 use std::collections::{HashMap, HashSet};
 
-use base64::Engine as _;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use serde_json::Value;
-
 use crate::assembly::board::{EntryKind, Remainder};
 use crate::assembly::course::Phase;
 use crate::assembly::filing::MEMBERS_FOLDER;
@@ -16,13 +12,13 @@ use crate::flows::base::column;
 use crate::flows::governance::board::PostedEntry;
 use crate::flows::governance::lists::NamedList;
 use crate::flows::voting::filing;
-use crate::flows::{Context, Fault, Result, ResultExt as _};
+use crate::flows::voting::polls::{ItemDecision, read_decisions};
+use crate::flows::{Context, Result};
 use crate::store::Millis;
 use crate::store::accounts::community::Community;
 use crate::store::governance::board::BoardEntryRow;
 use crate::store::governance::duty::{self, MeetingPlanRow, PollItemsRow};
 
-const CERTIFICATE_COLUMN: &str = "results.certificate";
 /// How long after its creation a filed poll can still cause a duty. Decisions about the company have no such limit, because they
 /// say which contract is in force.
 const FOLLOW_UP_MS: Millis = 3 * 365 * DAY_MS;
@@ -57,16 +53,7 @@ pub(super) struct PollFacts {
 pub(super) struct PollResult {
     pub(super) counted_at: Millis,
     /// One for each item.
-    pub(super) outcomes: Vec<ItemOutcome>,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum ItemOutcome {
-    /// Too few took part, or nothing has the majority that it needs.
-    Undecided,
-    Rejected,
-    /// A matter is carried, a committee is elected, or the offer at this position is chosen.
-    Carried(Option<usize>),
+    pub(super) outcomes: Vec<ItemDecision>,
 }
 
 impl PollFacts {
@@ -74,17 +61,12 @@ impl PollFacts {
         !matches!(self.phase, Phase::Final | Phase::Filed)
     }
 
-    /// Whether the published result leaves every question open.
-    pub(super) fn has_decided_nothing(&self) -> bool {
-        self.result.as_ref().is_some_and(|result| result.outcomes.iter().all(|outcome| *outcome == ItemOutcome::Undecided))
-    }
-
     /// The carried items, each with its position and the chosen offer.
     pub(super) fn list_carried(&self) -> impl Iterator<Item = (usize, &AgendaItem, Option<usize>)> {
         let outcomes = self.result.iter().flat_map(|result| &result.outcomes);
         self.items.iter().zip(outcomes).enumerate().filter_map(|(position, (item, outcome))| match outcome {
-            ItemOutcome::Carried(offer) => Some((position, item, *offer)),
-            ItemOutcome::Undecided | ItemOutcome::Rejected => None,
+            ItemDecision::Carried(offer) => Some((position, item, *offer)),
+            ItemDecision::Undecided | ItemDecision::Rejected => None,
         })
     }
 
@@ -147,7 +129,7 @@ pub(super) fn load_polls(ctx: &mut Context<'_>, rows: Vec<PollItemsRow>) -> Resu
     let published: Vec<&str> = rows.iter().filter(is_published).map(|row| row.id.as_str()).collect();
     let mut results = HashMap::new();
     for (id, counted_at, certificate) in duty::list_certificates(ctx.conn, &published)? {
-        results.insert(id, PollResult { counted_at, outcomes: read_outcomes(&certificate)? });
+        results.insert(id, PollResult { counted_at, outcomes: read_decisions(&certificate)? });
     }
     let to_folder = |poll: &str| format!("{poll}/{MEMBERS_FOLDER}");
     let folders: Vec<String> = published.iter().copied().map(to_folder).collect();
@@ -165,20 +147,4 @@ pub(super) fn load_polls(ctx: &mut Context<'_>, rows: Vec<PollItemsRow>) -> Resu
         polls.push((community_id, PollFacts { id, phase: state, is_public, items, result, has_member_list, is_handed_in }));
     }
     Ok(polls)
-}
-
-/// Reads a certificate without checking its signature, which would take statements for each poll. Only reminders depend on it.
-fn read_outcomes(certificate: &str) -> Result<Vec<ItemOutcome>> {
-    let payload = certificate.split('.').nth(1).ok_or(Fault::Impossible("a certificate without a payload"))?;
-    let payload = URL_SAFE_NO_PAD.decode(payload).or_fault("a certificate that is not base64url")?;
-    let payload: Value = serde_json::from_slice(&payload).or_corrupt(CERTIFICATE_COLUMN)?;
-    let to_outcome = |item: &Value| match item.pointer("/readings/by_rule/verdict").and_then(Value::as_str) {
-        Some("carried" | "complete" | "seats_empty" | "tied") => {
-            let position = item.pointer("/winner/position").and_then(Value::as_u64);
-            ItemOutcome::Carried(position.and_then(|position| usize::try_from(position).ok()))
-        }
-        Some("rejected") => ItemOutcome::Rejected,
-        _ => ItemOutcome::Undecided,
-    };
-    Ok(payload.get("items").and_then(Value::as_array).into_iter().flatten().map(to_outcome).collect())
 }

@@ -17,8 +17,8 @@ use crate::flows::voting::polls::{self, Poll};
 use crate::store::accounts::community::Community;
 use crate::store::governance::petition::PetitionRow;
 
-/// The duties that a poll's state can bring. Whether they arise depends on the result, which
-/// [`list_duties_of`](super::list_duties_of) looks at. The deadlines come from the poll's own rules, to match its other screens.
+/// The duties that a poll's state can bring. Whether they are done is left to
+/// [`list_duties_of`](super::list_duties_of). The deadlines come from the poll's own rules, to match its other screens.
 pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> {
     let is_counted = matches!(poll.phase(), Phase::Counted | Phase::Published | Phase::Final);
     let filing = poll.timetable().into_iter().find(|dates| dates.period == LegalPeriod::Filing);
@@ -34,8 +34,11 @@ pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> 
     if poll.phase() == Phase::Counted {
         return Ok(Vec::from_iter(by_rule(Duty::PostResult, &rules.result_publish_days, true)));
     }
-    // The statutory filing period applies only to the election of a committee.
-    let election = poll.election();
+    if poll.has_decided_nothing() {
+        return Ok(Vec::new());
+    }
+    // The statutory filing period applies only where a committee is elected.
+    let election = poll.election().filter(|_| !poll.has_elected_nobody());
     let report = OpenDuty::new(law, Duty::ReportDecision, counted_on, id, title.clone()).filter(|_| election.is_none());
     let filing = report.or_else(|| by_rule(Duty::FileResult, &rules.filing_days, election.is_some()));
     // Once the result is final, the new term has this duty.
@@ -48,7 +51,7 @@ pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> 
 pub(super) fn has_arisen(open_duty: &OpenDuty, facts: &Facts) -> bool {
     let Some(poll) = facts.find_poll(&open_duty.subject) else { return false };
     match open_duty.duty {
-        Duty::FileResult | Duty::ReportDecision => !poll.has_decided_nothing() && !poll.is_handed_in,
+        Duty::FileResult | Duty::ReportDecision => !poll.is_handed_in,
         Duty::FirstMeeting => poll.has_elected_committee() && !poll.has_member_list,
         _ => true,
     }

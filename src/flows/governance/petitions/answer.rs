@@ -27,7 +27,7 @@ pub(crate) struct Answer {
 
 /// `limit` is the petition's [due day](Petition::find_due_day).
 pub(crate) fn load_answer(ctx: &mut Context<'_>, petition: &Petition, limit: Option<Date>) -> Result<Answer> {
-    let (row, mut answer) = (&petition.row, Answer::default());
+    let (row, mut answer, mut earliest_day) = (&petition.row, Answer::default(), None);
     if row.handed_in_at.is_none() {
         return Ok(answer);
     }
@@ -40,6 +40,8 @@ pub(crate) fn load_answer(ctx: &mut Context<'_>, petition: &Petition, limit: Opt
             // A voting that does not begin at its time has no day any more.
             let begins = poll.course.begins().filter(|_| !poll.is_start_delayed(ctx.now));
             answer.voting_day = begins.map(|at| polls::local_day(&poll, at)).transpose()?;
+            let announced_day = poll.course.begins().map(|at| polls::local_day(&poll, at)).transpose()?;
+            earliest_day = poll.find_expected_start(ctx.now).or(announced_day);
             answer.poll = Some(id);
         }
     }
@@ -48,7 +50,9 @@ pub(crate) fn load_answer(ctx: &mut Context<'_>, petition: &Petition, limit: Opt
     if answer.voting_day.is_none() && duty_tick::list(ctx.conn, &row.community_id, DutyHolder::Supervisor)?.iter().any(is_tick) {
         return Ok(Answer { cancelled_poll: None, ..answer });
     }
-    let day = answer.voting_day.map_or_else(|| communities::local_date(&community, ctx.now), Ok)?;
+    // A delay must not make the voting look less late.
+    let today = communities::local_date(&community, ctx.now)?;
+    let day = answer.voting_day.unwrap_or_else(|| earliest_day.map_or(today, |day| day.max(today)));
     answer.days_late = limit.map(|limit| day.duration_since(limit).as_hours().div_euclid(24)).filter(|days| *days > 0);
     Ok(answer)
 }

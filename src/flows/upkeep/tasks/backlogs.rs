@@ -390,6 +390,7 @@ pub(in crate::flows) fn current_period_end(poll: &Poll, now: Millis) -> Option<M
         Phase::Open => LegalPeriod::VoteWindow,
         Phase::Counted => LegalPeriod::ResultPublish,
         Phase::Published => LegalPeriod::ResultComment,
+        Phase::Final if poll.has_decided_nothing() => return None,
         Phase::Final => LegalPeriod::Filing,
         Phase::Draft | Phase::Nominating | Phase::Closed | Phase::Filed | Phase::Cancelled => return None,
     };

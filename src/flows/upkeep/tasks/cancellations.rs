@@ -2,10 +2,9 @@
 
 use std::collections::HashSet;
 
-use crate::assembly::board::Content;
 use crate::election::time::DAY_MS;
-use crate::flows::base::column;
 use crate::flows::upkeep::tasks::BacklogKind;
+use crate::flows::upkeep::tasks::board_notices::list_notices;
 use crate::flows::upkeep::tasks::kind::{Errand, TaskKind};
 use crate::flows::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::flows::{CommunityAccess, Context, Result};
@@ -15,7 +14,6 @@ use crate::store::upkeep::task::{self as rows, Cancellation};
 
 /// How long a cancellation causes tasks, in milliseconds. The staff may have told the owners on paper, which no data show.
 const FOLLOW_UP_MS: Millis = 14 * DAY_MS;
-/// The notice of a cancellation has this word, and the poll's title in 《》. The desk's form sees to both.
 const NOTICE_WORD: &str = "取消";
 
 const POST_CANCELLATION: Template = Template {
@@ -68,20 +66,12 @@ pub(super) fn list_notice_tasks(
     cancellations: &[Cancellation],
 ) -> Result<Vec<Task>> {
     let Some(oldest) = cancellations.first() else { return Ok(Vec::new()) };
-    let mut notices = Vec::new();
-    for (json, posted_at) in rows::list_typed_entries(ctx.conn, access.community(), oldest.at)? {
-        let Content { number, title, text, .. } = column::from_json("board_entries.content", &json)?;
-        let words = format!("{title}\n{text}");
-        if words.contains(NOTICE_WORD) {
-            notices.push((number, words, posted_at));
-        }
-    }
+    let notices = list_notices(ctx, access.community(), oldest.at, NOTICE_WORD)?;
     // One notice can name several polls. But two polls with the same title take two notices.
     let (mut counted, mut tasks) = (HashSet::new(), Vec::new());
     for Cancellation { poll, title, at } in cancellations {
-        let name = format!("《{title}》");
-        let mut own = notices.iter().filter(|(_, words, posted_at)| posted_at >= at && words.contains(&name));
-        if !own.any(|(number, ..)| counted.insert((*number, title))) {
+        let mut own = notices.iter().filter(|notice| notice.posted_at >= *at && notice.names_poll(title));
+        if !own.any(|notice| counted.insert((notice.number, title))) {
             let task = POST_CANCELLATION.build().with_name(title).with_subject(poll);
             tasks.push(Task { poll: Some(poll.clone()), ..task }.offer_to(access.roles()));
         }

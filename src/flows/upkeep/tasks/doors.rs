@@ -2,6 +2,7 @@
 
 use crate::assembly::course::Phase;
 use crate::election::language::Text;
+use crate::election::outcome::least_participation;
 use crate::election::weight::Weight;
 use crate::flows::upkeep::tasks::backlog_words::describe_backlog;
 use crate::flows::upkeep::tasks::backlogs::BacklogKind;
@@ -9,8 +10,10 @@ use crate::flows::upkeep::tasks::poll_words as words;
 use crate::flows::upkeep::tasks::polls::{PollFacts, find_readiness_day, urge_during_voting};
 use crate::flows::upkeep::tasks::task::{Stakes, Task};
 use crate::flows::voting::casting::request_states;
+use crate::flows::voting::casting::turnout::{self, Turnout};
 use crate::flows::voting::doors::register;
-use crate::flows::voting::polls;
+use crate::flows::voting::paper::offline;
+use crate::flows::voting::polls::{self, Poll};
 use crate::flows::voting::timeline::{self, PhaseProgress};
 use crate::flows::{Context, Result};
 use crate::store::voting::slip_delivery;
@@ -28,6 +31,18 @@ fn describe_shortfall(needed: Weight, took_part: Weight) -> Option<Text<String>>
         }
         (people, area) => people.or(area),
     }
+}
+
+/// After the voting, says that the two thirds are missed. Envelopes from the boxes may still change that.
+pub(super) fn warn_of_shortfall(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Text<String>>> {
+    let Turnout { took_part, entitled } = turnout::total(ctx, &poll.row.id)?;
+    let Some([zh, en]) = describe_shortfall(least_participation(entitled), took_part) else { return Ok(None) };
+    let [so_far_zh, so_far_en] =
+        if offline::envelope_deadline(ctx, poll)?.is_some() { ["按已经登记的票，", " so far"] } else { ["", ""] };
+    Ok(Some([
+        format!("{so_far_zh}参与的业主离三分之二还差 {zh}。不够也要计票、公布，以后才能重新表决。"),
+        format!("The turnout is {en} short of two thirds{so_far_en}. Count and publish all the same; you can then vote again."),
+    ]))
 }
 
 /// Reminders, and slips. Both can be done until the voting ends.

@@ -32,6 +32,8 @@ pub(crate) enum Errand {
     LockOpening,
     CancelLapsed,
     PostCancellation,
+    PostDelay,
+    ElectAgain,
     DecideOpening,
     NameTellers,
     PrintPapers,

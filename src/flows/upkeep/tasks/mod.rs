@@ -7,8 +7,10 @@
 
 mod backlog_words;
 pub(crate) mod backlogs;
+mod board_notices;
 mod cancellations;
 mod days;
+mod delays;
 mod doors;
 mod duty_words;
 mod estate;
@@ -19,6 +21,7 @@ mod papers;
 mod petitions;
 mod poll_words;
 mod polls;
+mod repeats;
 mod road;
 mod running;
 mod summary;
@@ -88,11 +91,21 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
     let open_duties = list_all_duties(ctx, access, &backlogs)?;
     let recalls = term::list_own_recalls(ctx, access, term.as_ref())?;
 
-    let (mut tasks, mut running_polls) = (Vec::new(), Vec::new());
+    let (mut tasks, mut running_polls, mut failed_polls) = (Vec::new(), Vec::new(), Vec::new());
     for counted in &backlogs.polls {
         let is_recalled = recalls.contains(&counted.poll.row.id);
         tasks.extend(polls::list_poll_tasks(ctx, counted, &open_duties, is_recalled)?);
-        running_polls.push(running::describe_poll(ctx, counted, today)?);
+        if oversees {
+            tasks.extend(delays::find_notice_task(ctx, &counted.poll)?.map(|task| task.offer_to(access.roles())));
+            let repeat_task = repeats::find_repeat_task(ctx, &counted.poll, &open_duties, term.is_some())?;
+            failed_polls.extend(repeat_task.as_ref().map(|_| &counted.poll));
+            tasks.extend(repeat_task.map(|task| task.offer_to(access.roles())));
+        }
+        // A poll that decided nothing is not filed, so it ends with its period for objections.
+        let has_ended = counted.poll.has_ended() && counted.poll.has_decided_nothing();
+        if !has_ended || tasks.iter().any(|task| task.poll.as_ref() == Some(&counted.poll.row.id)) {
+            running_polls.push(running::describe_poll(ctx, counted, today)?);
+        }
     }
     running_polls.sort_by_key(|poll| !matches!(poll.phase, Phase::Open | Phase::Closed | Phase::Counted));
     let cancelled = if oversees { cancellations::list_recent(ctx, &backlogs.community)? } else { Vec::new() };
@@ -112,6 +125,12 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
         // The tasks of a draft take the place of the duty to begin it.
         let mut drafts = backlogs.polls.iter().filter(|counted| polls::is_draft_for(&counted.poll, open_duty.duty)).chain(answer);
         if drafts.any(|draft| tasks.iter().any(|task: &Task| task.poll.as_ref() == Some(&draft.poll.row.id))) {
+            continue;
+        }
+        // A seat that an alternate can take needs no election.
+        let has_alternate =
+            open_duty.duty == Duty::FillSeat && term.as_ref().is_some_and(|stored| stored.term.next_alternate().is_some());
+        if !has_alternate && failed_polls.iter().any(|poll| repeats::stands_for(poll, open_duty)) {
             continue;
         }
         if open_duty.duty == Duty::AnswerPetition && answer.is_none() && access.has_right(Right::Prepare) {

@@ -6,7 +6,6 @@ use crate::assembly::course::{CourseRefusal, LegalPeriod, Phase};
 use crate::assembly::duties::Duty;
 use crate::election::language::Text;
 use crate::election::package::Scope;
-use crate::election::time::DAY_MS;
 use crate::flows::accounts::roles::Role;
 use crate::flows::governance::duties::OpenDuty;
 use crate::flows::owners::rolls::{self, overlaps};
@@ -16,7 +15,7 @@ use crate::flows::upkeep::tasks::polls::{
     PollFacts, find_duty, find_eve_of_voting, find_question_task, find_readiness_day, urge_during_voting,
 };
 use crate::flows::upkeep::tasks::task::{SOON_DAYS, Stakes, Task};
-use crate::flows::upkeep::tasks::{days, describe_duty, poll_words as words};
+use crate::flows::upkeep::tasks::{days, describe_duty, doors, poll_words as words};
 use crate::flows::voting::filing::{self, FilingWait};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::voting::timeline::{self, PhaseProgress};
@@ -149,12 +148,16 @@ pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Milli
 pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Text<String>>> {
     let Some(late) = poll.find_late_notice(now) else { return Ok(None) };
     let (today, rules) = (polls::local_day(poll, now)?, poll.rules.rules());
-    if late.last_day < today {
+    if late.is_over {
         let words = [
             "会议公告没有按时贴好，投票不会自动开始。公告期现在已经满了，全部锁定以后就可以手动开始。",
             "The notice was late, so the voting will not begin by itself. Its period is over now: begin it once all is locked.",
         ];
         return Ok(Some(words.map(str::to_owned)));
+    }
+    if let Some(day) = poll.find_expected_start(now) {
+        let words = ["公告贴晚了，投票要等到{}，由您手动开始。", "The notice was late, so you begin the voting by hand, on {}."];
+        return Ok(Some(days::fill_day(words, day, today)));
     }
     let [[since_zh, since_en], [last_zh, last_en]] = [late.since, late.last_day].map(|day| days::name_day(day, today));
     let [holiday_zh, holiday_en] =
@@ -171,14 +174,8 @@ pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Te
     ]))
 }
 
-/// A voting that begins late still has to last the least number of days.
-fn find_last_start(poll: &Poll) -> Option<Millis> {
-    let min = poll.rules.rules().vote_window_days.value.min;
-    poll.course.announced().map(|meeting| meeting.closes.saturating_sub(i64::from(min).saturating_mul(DAY_MS)))
-}
-
 fn describe_last_start(poll: &Poll, now: Millis) -> Option<Text<String>> {
-    let (last_start, rules) = (find_last_start(poll)?, poll.rules.rules());
+    let (last_start, rules) = (poll.find_last_start()?, poll.rules.rules());
     let min = rules.vote_window_days.value.min;
     if last_start < now {
         return Some([
@@ -197,17 +194,13 @@ fn describe_last_start(poll: &Poll, now: Millis) -> Option<Text<String>> {
 /// hang yet, or if waiting would leave too few days, so that the chair has to decide.
 fn find_late_start_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
     let late = poll.find_late_notice(now).filter(|_| polls::notice_posted_since(poll).is_some());
-    let Some(first_day) = late.and_then(|late| late.last_day.tomorrow().ok()) else { return Ok(None) };
-    let today = polls::local_day(poll, now)?;
-    if first_day <= today {
-        let mut task = words::BEGIN_VOTING.build().with_step(StepAction::Open).with_due(Some(first_day));
+    if let Some(late) = late.filter(|late| late.is_over) {
+        let mut task = words::BEGIN_VOTING.build().with_step(StepAction::Open).with_due(late.last_day.tomorrow().ok());
         task.details.extend(describe_last_start(poll, now));
         return Ok(Some(task));
     }
-    if find_last_start(poll).map(|at| polls::local_day(poll, at)).transpose()?.is_none_or(|day| day < first_day) {
-        return Ok(None);
-    }
-    let [zh, en] = days::name_day(first_day, today);
+    let Some(first_day) = poll.find_expected_start(now) else { return Ok(None) };
+    let [zh, en] = days::name_day(first_day, polls::local_day(poll, now)?);
     Ok(Some(words::AWAIT_NOTICE.build().with_words([zh.as_str(), en.as_str()]).with_step(StepAction::Open)))
 }
 
@@ -266,7 +259,7 @@ fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
     if own_work.into_iter().any(|kind| facts.has_backlog(kind)) {
         return Ok(None);
     }
-    let task = match timeline::load_phase_progress(ctx, facts.poll)? {
+    let mut task = match timeline::load_phase_progress(ctx, facts.poll)? {
         Some(PhaseProgress::Counting { entries_until: Some(until), .. }) => {
             warn_of_envelopes(words::CALL_TELLERS.build(), facts.poll, until)
         }
@@ -278,6 +271,7 @@ fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
         }
         _ => return Ok(None),
     };
+    task.details.extend(doors::warn_of_shortfall(ctx, facts.poll)?);
     date_count(task, facts.poll).map(Some)
 }
 
@@ -285,10 +279,16 @@ fn find_count_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
 pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<Task> {
     let deadline = find_duty(duties, poll, &[Duty::PostResult]).map(|open_duty| &open_duty.due);
     let mut task = words::PUBLISH_RESULT.build().with_step(StepAction::PublishResult).with_deadline(deadline);
-    if poll.election().is_some_and(|election| election.scope == Scope::Whole) {
+    if poll.has_decided_nothing() {
         let words = [
-            "选出了业委会的，公布以后还要开会推选主任；那个期限从计票当天算起，请早点公布。",
-            "An elected committee then has to meet and choose its director. That time runs from the count, so publish soon.",
+            "没有形成决定，结果也要公布；公布以后可以重新表决。",
+            "Nothing is decided. Publish that too; you can then vote again.",
+        ];
+        task.details.push(words.map(str::to_owned));
+    } else if poll.election().is_some_and(|election| election.scope == Scope::Whole) && !poll.has_elected_nobody() {
+        let words = [
+            "公布以后，当选的委员还要开会推选主任；那个期限从计票当天算起，请早点公布。",
+            "The elected committee then has to meet and choose its director. That time runs from the count, so publish soon.",
         ];
         task.details.push(words.map(str::to_owned));
     }

@@ -100,12 +100,20 @@ const fn describe_phase(phase: Phase) -> [Text; 3] {
 
 pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today: Date) -> Result<RunningPoll> {
     let (poll, phase) = (&counted.poll, counted.poll.phase());
-    let is_stage = |stage: &&Phase| poll.election().is_some() || !matches!(stage, Phase::Nominating | Phase::CandidatesPublished);
+    let is_stage = |stage: &&Phase| match stage {
+        Phase::Nominating | Phase::CandidatesPublished => poll.election().is_some(),
+        Phase::Filed => !poll.has_decided_nothing(),
+        _ => true,
+    };
+    let expected_start = poll.find_expected_start(ctx.now);
     let day = match poll.course.announced().filter(|_| phase == Phase::Announced) {
-        Some(meeting) => Some(polls::local_day(poll, meeting.opens)?),
+        Some(meeting) => expected_start.or(Some(polls::local_day(poll, meeting.opens)?)),
         None => counted.until.map(|end| find_last_day(poll, end)).transpose()?,
     };
-    let [tag, dated, undated] = describe_phase(phase);
+    let [tag, dated, undated] = match describe_phase(phase) {
+        [_, dated, undated] if poll.has_decided_nothing() => [["没有形成决定", "nothing decided"], dated, undated],
+        words => words,
+    };
     let awaits_notice = matches!(phase, Phase::RollPublished | Phase::CandidatesPublished | Phase::Published)
         && counted.required_notices.iter().any(|notice| notice.phase == phase && !notice.is_posted());
     let has_lapsed = poll.has_lapsed(ctx.now);
@@ -115,6 +123,12 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
         }
         // Nobody should rely on a day that will move.
         _ if awaits_notice => ["公告贴好以后才开始算公示期", "The period begins once the notice hangs"].map(str::to_owned),
+        _ if phase == Phase::Final && poll.has_decided_nothing() => {
+            ["公示期已满", "The time to object is over"].map(str::to_owned)
+        }
+        Some(day) if expected_start.is_some() => {
+            fill_day(["公告贴晚了，预计{}开始投票", "The notice was late; the voting is expected on {}"], day, today)
+        }
         Some(day) if phase == Phase::Announced && day < today => {
             fill_day(["原定{}开始投票，现在还没有开始", "The voting was to begin on {}, and has not"], day, today)
         }

@@ -11,7 +11,7 @@ use crate::flows::upkeep::overview::{ChairState, PollCounts};
 use crate::flows::upkeep::tasks::backlog_words::describe_backlog;
 use crate::flows::upkeep::tasks::objections::date_objections;
 use crate::flows::upkeep::tasks::task::{self, Task};
-use crate::flows::upkeep::tasks::{BacklogKind, estate, poll_words, polls, road, term};
+use crate::flows::upkeep::tasks::{BacklogKind, estate, poll_words, polls, repeats, road, term};
 use crate::flows::voting::polls::Poll;
 use crate::flows::voting::timeline;
 use crate::flows::{Refusal, Result};
@@ -41,6 +41,10 @@ pub(in crate::flows) fn summarize_tasks(facts: &EstateFacts<'_>) -> Result<Vec<T
     for poll in facts.polls {
         tasks.extend(summarize_poll(facts, poll)?.into_iter().map(|task| task.with_poll(poll)));
     }
+    // With a term, the duty to elect says the same.
+    let last_election = facts.polls.iter().rfind(|poll| poll.election().is_some());
+    let failed_election = last_election.filter(|poll| facts.term.is_none() && repeats::has_failed(poll));
+    tasks.extend(failed_election.map(|poll| repeats::ELECT_AGAIN.build().with_poll(poll)));
     let chair_task = describe_backlog(BacklogKind::ChairMissing, 1);
     tasks.extend(match facts.chair {
         ChairState::Missing => chair_task,

@@ -10,6 +10,7 @@ use crate::assembly::course::Phase;
 use crate::assembly::filing::list_papers;
 use crate::assembly::notice::Kind;
 use crate::election::language::Text;
+use crate::election::package::AgendaItem;
 use crate::election::time::DAY_MS;
 use crate::flows::accounts::audit::{self, Action};
 use crate::flows::base::fields;
@@ -85,9 +86,19 @@ pub(crate) struct ChecklistItem {
 
 /// The checklist: the documents that the items and the rule set require, then those that the office asked for.
 pub(crate) fn checklist(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ChecklistItem>> {
-    let standard_docs = list_papers(&poll.items, poll.rules.rules()).into_iter();
-    let standard_docs =
-        standard_docs.map(|paper| ChecklistItem { folder: paper.key.to_owned(), name: paper.name.map(str::to_owned) });
+    let is_needed = |item: &&AgendaItem| !(poll.has_elected_nobody() && matches!(item, AgendaItem::Committee(_)));
+    let items: Vec<AgendaItem> = poll.items.iter().filter(is_needed).cloned().collect();
+    let needed = list_papers(&items, poll.rules.rules());
+    let mut standard_docs = Vec::new();
+    for paper in list_papers(&poll.items, poll.rules.rules()) {
+        // Without a committee its papers are not asked for, but what was uploaded stays.
+        if needed.iter().any(|other| other.key == paper.key) || documents::has_files(ctx, &poll.row.id, paper.key)? {
+            standard_docs.push(paper);
+        }
+    }
+    let standard_docs = standard_docs
+        .into_iter()
+        .map(|paper| ChecklistItem { folder: paper.key.to_owned(), name: paper.name.map(str::to_owned) });
     let office_requests = list_office_exchanges(ctx, poll)?.into_iter().filter(|memo| memo.content.event == OfficeEvent::Asked);
     let requested_items =
         office_requests.map(|memo| ChecklistItem { folder: memo.id, name: [memo.content.text.clone(), memo.content.text] });

@@ -16,6 +16,7 @@ mod cleanup;
 mod contact;
 mod corrections;
 mod deadlines;
+mod decisions;
 mod extent;
 mod gaps;
 mod holidays;
@@ -40,6 +41,7 @@ pub(crate) use begin::{NewItem, PollContent, add_title_suffix, copy_poll_row, cr
 pub(crate) use contact::{Contact, MAX_LINE_LEN, copy_contact, set_contact, validate_box_places};
 pub(crate) use corrections::{current_version_id, has_public_corrections, load_public_corrections};
 pub(crate) use deadlines::{check_candidates_public, hides_candidate_details, retention_deadlines};
+pub(crate) use decisions::{ItemDecision, load_decisions, read_decisions};
 pub(crate) use extent::{check_in_extent, count_few_voters, find_effective_version, has_empty_part, load_voter_list};
 pub(crate) use gaps::{GAP_START, check_no_gaps};
 pub(crate) use holidays::{MissingHolidays, add_missing_holidays, find_missing_holidays};
@@ -87,7 +89,7 @@ use crate::store::voting::poll_origin::{self, Origin};
 use crate::store::voting::poll_step::{self, Step, StepAction};
 use crate::store::voting::{published, revote as revotes, timer};
 
-/// A poll with its parsed columns. Of what other tables store, only the agenda is loaded when polls are listed.
+/// A poll with its parsed columns. Of what other tables store, only the agenda and the decisions are loaded when polls are listed.
 #[derive(Debug)]
 pub(crate) struct Poll {
     pub(crate) row: Row,
@@ -114,6 +116,8 @@ pub(crate) struct Poll {
     pub(crate) notice: Option<CurrentNotice>,
     /// The convener, and the poll that this one began from. They are not loaded when polls are listed.
     pub(crate) origin: Origin,
+    /// One for each question. Empty until the poll is counted.
+    decisions: Vec<ItemDecision>,
 }
 
 impl Poll {
@@ -146,6 +150,7 @@ impl Poll {
             notice: None,
             origin: Origin::default(),
             removed_candidates: Vec::new(),
+            decisions: Vec::new(),
         };
         poll.set_voting_method();
         poll.set_candidates(candidates)?;
@@ -160,14 +165,18 @@ impl Poll {
         poll.origin = poll_origin::get(ctx.conn, &poll.row.id)?;
         agenda::load_agenda(ctx, &mut poll)?;
         reasons::reload_notice(ctx, &mut poll)?;
+        load_decisions(ctx, std::slice::from_mut(&mut poll))?;
         Ok(poll)
     }
 
-    /// Builds a poll with only as much from other tables as a list needs to name it.
-    fn read_for_list(ctx: &mut Context<'_>, row: Row) -> Result<Self> {
-        let mut poll = Self::from_row(row)?;
-        agenda::load_agenda(ctx, &mut poll)?;
-        Ok(poll)
+    /// Builds polls with only as much from other tables as a list needs to name them and to say where they stand.
+    fn read_for_list(ctx: &mut Context<'_>, rows: Vec<Row>) -> Result<Vec<Self>> {
+        let mut polls = rows.into_iter().map(Self::from_row).collect::<Result<Vec<_>>>()?;
+        for poll in &mut polls {
+            agenda::load_agenda(ctx, poll)?;
+        }
+        load_decisions(ctx, &mut polls)?;
+        Ok(polls)
     }
 
     /// The posting status of the notice for the current period.
@@ -344,20 +353,18 @@ pub(crate) fn package(ctx: &mut Context<'_>, poll: &Poll) -> Result<Agenda> {
 
 /// Returns a page of a community's polls, oldest first. `after` is the cursor: a time and an id.
 pub(crate) fn page(ctx: &mut Context<'_>, access: &CommunityAccess, after: (Millis, &str), limit: i64) -> Result<Vec<Poll>> {
-    poll::page(ctx.conn, access.community(), false, after, limit)?.into_iter().map(|row| Poll::read_for_list(ctx, row)).collect()
+    let rows = poll::page(ctx.conn, access.community(), false, after, limit)?;
+    Poll::read_for_list(ctx, rows)
 }
 
 /// Returns a page of a community's public polls. Fails with [`Error::NotFound`] if the community does not exist.
 pub(crate) fn public_page(ctx: &mut Context<'_>, community: &str, after: (Millis, &str), limit: i64) -> Result<Vec<Poll>> {
     community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
-    let mut polls = Vec::new();
-    for row in poll::page(ctx.conn, community, true, after, limit)? {
-        let mut poll = Poll::read_for_list(ctx, row)?;
-        // Its notice decides whether it begins at its time.
-        if poll.phase() == Phase::Announced {
-            reasons::reload_notice(ctx, &mut poll)?;
-        }
-        polls.push(poll);
+    let rows = poll::page(ctx.conn, community, true, after, limit)?;
+    let mut polls = Poll::read_for_list(ctx, rows)?;
+    // Its notice decides whether a poll begins at its time.
+    for poll in polls.iter_mut().filter(|poll| poll.phase() == Phase::Announced) {
+        reasons::reload_notice(ctx, poll)?;
     }
     Ok(polls)
 }

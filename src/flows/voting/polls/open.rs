@@ -4,6 +4,7 @@ use jiff::civil::Date;
 
 use crate::assembly::course::{LegalPeriod, NoticeRecord, Phase};
 use crate::assembly::plan::Planner;
+use crate::election::time::DAY_MS;
 use crate::flows::Result;
 use crate::flows::voting::polls::local_day;
 use crate::flows::voting::polls::reasons::missing_reason_error;
@@ -58,6 +59,8 @@ pub(crate) struct LateNotice {
     pub(crate) since: Date,
     /// The last day of its period.
     pub(crate) last_day: Date,
+    /// Whether that day has passed, so that the chair can begin without a reason.
+    pub(crate) is_over: bool,
 }
 
 impl Poll {
@@ -68,7 +71,22 @@ impl Poll {
         let rules = self.rules.rules();
         let since = local_day(self, notice_posted_since(self).unwrap_or(now).max(meeting.at)).ok()?;
         let last_day = Planner::new(rules).last_day(since, rules.notice_days.value).ok()?;
-        (local_day(self, meeting.opens).ok()? <= last_day).then_some(LateNotice { since, last_day })
+        let is_over = last_day < local_day(self, now).ok()?;
+        (local_day(self, meeting.opens).ok()? <= last_day).then_some(LateNotice { since, last_day, is_over })
+    }
+
+    /// A voting that begins late still has to last the least number of days.
+    pub(crate) fn find_last_start(&self) -> Option<Millis> {
+        let min = self.rules.rules().vote_window_days.value.min;
+        self.course.announced().map(|meeting| meeting.closes.saturating_sub(i64::from(min).saturating_mul(DAY_MS)))
+    }
+
+    /// The day after a late notice's period. `None` if the notice does not hang yet, if that day has passed, or if it would leave too
+    /// few days for the voting.
+    pub(crate) fn find_expected_start(&self, now: Millis) -> Option<Date> {
+        notice_posted_since(self)?;
+        let day = self.find_late_notice(now)?.last_day.tomorrow().ok()?;
+        (local_day(self, now).ok()?..=local_day(self, self.find_last_start()?).ok()?).contains(&day).then_some(day)
     }
 
     /// Whether the voting has not begun at its announced time, or will not by itself.

@@ -79,7 +79,9 @@ pub(crate) fn plan_calendar(ctx: &mut Context<'_>, poll: &Poll) -> Result<Calend
     let planner = Planner::new(poll.rules.rules());
     let voting = planner.propose_voting(history.today, &history).ok().filter(|_| history.voting.is_none());
     let mut stages = planner.plan(&history).unwrap_or_default();
-    if !history.elects {
+    if poll.has_decided_nothing() {
+        stages.retain(|stage| stage.phase != Phase::Filed);
+    } else if !history.elects || poll.has_elected_nobody() {
         date_report(ctx, poll, &mut stages)?;
     }
     Ok(CalendarPlan { stages, voting })

@@ -1450,9 +1450,12 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Restart a cancelled poll.
+         * Restart a cancelled poll, or ask again what a poll left undecided.
          * @description Creates a draft with the same texts, questions, rules and contact, and all nominations that were neither rejected nor
          *     withdrawn. The community's roll is published again, and all periods restart. Only the chair may do this.
+         *
+         *     After a published result, the draft has only the undecided questions, always a title of its own, and the arrangements that any
+         *     next vote takes over. The road's `can_repeat` says whether there are such questions.
          */
         post: operations["polls_begin_again"];
         delete?: never;
@@ -9979,6 +9982,13 @@ export interface components {
              * @description When the voting ends. Missing until the date is announced.
              */
             closes?: string;
+            /** @description Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file. */
+            decided_nothing?: boolean;
+            /**
+             * Format: date
+             * @description After a late notice: the day after its period, on which the chair can begin the voting.
+             */
+            expected_start?: string;
             id: string;
             /** @description Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled. */
             never_began?: boolean;
@@ -13126,6 +13136,8 @@ export interface components {
         };
         /** @description A poll in the overview. */
         OverviewPoll: {
+            /** @description Whether the count has left every question undecided. */
+            decided_nothing?: boolean;
             /** @description The number and floor area of the owners who may vote. Missing until voting starts. */
             entitled?: components["schemas"]["Counted"];
             id: string;
@@ -14218,8 +14230,15 @@ export interface components {
         };
         /** @description The timeline of a poll. */
         PollRoad: {
+            /** @description Whether the published result leaves questions open that `begin-again` would ask, and no later poll does. */
+            can_repeat?: boolean;
             /** @description The progress of the count. Present only after the voting. */
             counting?: components["schemas"]["CountingNow"];
+            /**
+             * Format: date
+             * @description After a late notice: the day after its period, on which the chair can begin the voting.
+             */
+            expected_start?: string;
             /**
              * @description What the opening can name as `extend_until`: the end after one more day, after two, and so on. Present only while the poll is
              *     announced, and if its rules allow an extension.
@@ -14231,6 +14250,8 @@ export interface components {
             plan: components["schemas"]["PlanStage"][];
             /** @description The voting dates that would be suggested if the meeting were announced today. Missing after the announcement. */
             proposed_voting?: components["schemas"]["ProposedVoting"];
+            /** @description The id of the later poll that asks such a question. */
+            repeated_by?: string;
             /** @description Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late. */
             start_delayed?: boolean;
             /**
@@ -14275,6 +14296,8 @@ export interface components {
             convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
             /** Format: date-time */
             created_at: string;
+            /** @description Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file. */
+            decided_nothing?: boolean;
             /** @description The buildings and stairs that decide alone. Missing if the whole estate decides. */
             extent?: components["schemas"]["ExtentPart"][];
             /** @description If this is a run-off, the id of the first round. */
@@ -14338,6 +14361,8 @@ export interface components {
         };
         /** @description The caller's pending tasks in a poll. */
         PollWork: {
+            /** @description Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file. */
+            decided_nothing?: boolean;
             /** @description The conditions that prevent the voting from starting on time. Listed only after the announcement. */
             opening_lacks: components["schemas"]["OpeningLack"][];
             /** @description The poll's id. */
@@ -14648,6 +14673,11 @@ export interface components {
             changed_phones?: number;
             /** @description The name by which the community is commonly known. */
             community_name: string;
+            /**
+             * Format: date
+             * @description After a late notice: the day after its period, on which the chair can begin the voting.
+             */
+            expected_start?: string;
             /** @description Entries that were lost when the log was restored from a backup. Anyone who voted in the lost period has to vote again. */
             losses?: components["schemas"]["LostEntries"][];
             /**
@@ -20398,6 +20428,8 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
+                            /** @description Whether the count has left every question undecided. */
+                            decided_nothing?: boolean;
                             id: string;
                             /** @description Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled. */
                             never_began?: boolean;
@@ -33175,6 +33207,8 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
+                            /** @description Whether the count has left every question undecided. */
+                            decided_nothing?: boolean;
                             id: string;
                             /** @description Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled. */
                             never_began?: boolean;

@@ -1,6 +1,7 @@
 /** Words that several screens of the desk say. Each folder has its own beside them. */
 import type { Phase } from '../api/enums.ts';
 import { at, said, type Said } from '../audit/said.ts';
+import { DECIDED_NOTHING } from '../base/undecided.ts';
 import { building } from '../base/figures.ts';
 import type { Grant } from './screen.ts';
 
@@ -58,6 +59,9 @@ export const STATES: Readonly<Record<Phase, Said>> = {
   filed: said('已备案', 'filed'),
   cancelled: said('已取消', 'cancelled'),
 };
+
+export const nameState = ({ state, decided_nothing: isUndecided }: { state: Phase; decided_nothing?: boolean | undefined }): Said =>
+  isUndecided ? DECIDED_NOTHING : STATES[state];
 
 /** `3栋2单元`. */
 export function nameStair(place: { readonly building: string; readonly stair: string }): Said {

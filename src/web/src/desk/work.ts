@@ -90,15 +90,21 @@ function findEstate(all: readonly Schema<'CommunityWork'>[], named: string): Sch
   return find(named) ?? find(chosen.value.community) ?? all.find((one) => one.rehearsal_of === undefined) ?? all[0];
 }
 
+/** A poll that decided nothing makes way for any other. */
+function listCurrentPolls({ polls }: Schema<'CommunityWork'>): Schema<'PollWork'>[] {
+  const others = polls.filter((poll) => !poll.decided_nothing);
+  return others.length > 0 ? others : polls.slice(-1);
+}
+
 /** The community and the poll in the address, or else those chosen last, or else the first. A poll that has ended is not among them. */
 export function usePlace() {
   const route = useRoute();
   const param = (name: string): string => String(route.params[name] ?? '');
   const community = computed(() => findEstate(work.value?.communities ?? [], param('community')));
   const poll = computed(() => {
-    const all = community.value?.polls ?? [];
-    const find = (id: string | undefined) => all.find((one) => one.poll === id);
-    return param('poll') ? find(param('poll')) : (find(chosen.value.poll) ?? all[0]);
+    if (param('poll')) return community.value?.polls.find((one) => one.poll === param('poll'));
+    const current = community.value ? listCurrentPolls(community.value) : [];
+    return current.find((one) => one.poll === chosen.value.poll) ?? current[0];
   });
   return { community, poll };
 }
@@ -120,5 +126,5 @@ export function isAboutOnePoll(estate: Schema<'CommunityWork'> | undefined): boo
   const list = tasksOf(estate);
   if (!estate || !list || estate.polls.length === 0) return false;
   if (!isInGroup(estate) && !estate.roles.includes('supervisor')) return true;
-  return estate.polls.length === 1 && list.lists.length === 0 && list.committee === undefined;
+  return listCurrentPolls(estate).length === 1 && list.lists.length === 0 && list.committee === undefined;
 }

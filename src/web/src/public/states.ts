@@ -12,9 +12,12 @@ export const reached = (poll: Poll, stop: Stop): boolean => ROAD.indexOf(poll.st
 
 export const elects = (poll: Poll): boolean => poll.items.some((item) => item.type === 'committee');
 
-/** The stops of this poll: without an election nobody is nominated. */
+/** Whether its published result leaves every question open. */
+export const isUndecided = (poll: Poll): boolean => poll.decided_nothing === true && (poll.state === 'published' || poll.state === 'final');
+
+/** The stops of this poll: without an election nobody is nominated, and without a decision nothing is filed. */
 export const stopsOf = (poll: Poll): readonly Stop[] =>
-  elects(poll) ? ROAD : ROAD.filter((stop) => stop !== 'nominating' && stop !== 'candidates_published');
+  ROAD.filter((stop) => (stop === 'filed' ? !isUndecided(poll) : elects(poll) || (stop !== 'nominating' && stop !== 'candidates_published')));
 
 export const period = (poll: Poll, name: string): Poll['periods'][number] | undefined => poll.periods.find((own) => own.period === name);
 

@@ -63,6 +63,10 @@ export const MEANING: Readonly<Record<Stop, Said>> = {
   filed: said('结果已经报街道和主管部门备案。', 'The result is filed with the subdistrict and the authority.'),
 };
 
+/** In place of `STATES.final`, for a poll that decided nothing. */
+export const ENDED = said('表决结束', 'Ended');
+export const UNDECIDED = said('这次表决没有形成决定。重新表决的，会另行公告。', 'This vote has decided nothing. A new vote would be announced.');
+
 /** In place of `MEANING.announced`, once the days of voting have passed. */
 export const LAPSED = said('原定的投票时间已经过了，投票没有开始。请留意新的公告。', 'The days of voting have passed, and it never began. Watch for a new notice.');
 

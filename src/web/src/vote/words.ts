@@ -96,6 +96,7 @@ export const W = {
   result: said('结果会张贴在公告栏，公开页上也能看到。', 'The result will be posted on the notice board and the public page.'),
   canClose: said('现在可以关掉这一页了。', 'You can close this page now.'),
 
+  expectedOn: said('投票推迟了，预计开始的日子：', 'The voting is delayed. It is expected on: '),
   wasDue: said('开始时间待定。原定的时间：', 'The start is not fixed. It was to be: '),
   opensAt: said('投票开始的时间：', 'The voting begins: '),
   countsAlready: said('这一户已经有一张选票计入：', 'A ballot of this voter counts already: '),

@@ -6,8 +6,10 @@ use super::estate::Estate;
 use super::road::announced;
 use super::votes::Voting;
 use super::{FIVE, FOUR, choice, owner, voter_of};
+use crate::accounts::offices::{read_first_row, supervise};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
+use crate::upkeep::tasks::{find_task, list_kinds, read_list};
 use crate::voting::casting::world::Open;
 
 /// The chair strikes the candidate at a place of the ballot off.
@@ -78,6 +80,31 @@ fn whoever_is_struck_off_gets_no_seat_and_the_next_follows(server: &Server) {
     let late = json!({ "name": voting.candidates[0], "cause": "withdrew" });
     let refused = strikes(&open.poll.chair, &open.poll.path, 0, &late).problem(409, "counted_already");
     assert!(refused["title"].as_str().unwrap().contains("候补委员依次递补"), "{refused}");
+
+    open.step("publish-result").ok(200);
+    check_election_is_repeated(server, &open);
+}
+
+/// Without a committee there is no list of the elected to file, and the chair is led to a new election.
+fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
+    let (chair, path, community) = (&open.poll.chair, &open.poll.path, &open.poll.community);
+    let checklist = chair.get(&format!("{path}/filing")).ok(200)["checklist"].to_string();
+    assert!(checklist.contains("minutes") && !checklist.contains("当选名单"), "{checklist}");
+    let is_asked = || list_kinds(&read_list(chair, community)).contains(&"elect_again");
+    let office = supervise(server, community);
+    let key = find_task(&read_list(chair, community), "elect_again")["key"].clone();
+    assert_eq!(find_task(&read_first_row(server, &office), "elect_again")["key"], key);
+
+    let made = chair.request("POST", &format!("{path}/begin-again")).send();
+    let (again, new_path) = (made.ok(201), made.header("location").unwrap());
+    assert!(again["title"].as_str().unwrap().ends_with("（第2次）"), "{again}");
+    assert_eq!(again["items"][0]["type"], "committee");
+    assert_ne!(chair.get(&format!("{new_path}/nominations")).ok(200)["items"], json!([]));
+    assert!(!is_asked() && !read_first_row(server, &office).to_string().contains("elect_again"));
+    // To cancel the new poll does not end the matter.
+    let cancel = chair.request("POST", &format!("{new_path}/cancel")).header("If-Match", &made.etag());
+    cancel.json(&json!({ "reason": "建错了" })).send().ok(200);
+    assert!(is_asked());
 }
 
 stories!(whoever_is_struck_off_gets_no_seat_and_the_next_follows);

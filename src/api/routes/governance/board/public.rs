@@ -108,6 +108,13 @@ struct EstatePoll {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     start_delayed: bool,
+    /// After a late notice: the day after its period, on which the chair can begin the voting.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    expected_start: Option<String>,
+    /// Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    decided_nothing: bool,
 }
 
 /// List the estates of this service.
@@ -144,6 +151,8 @@ fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
             closes: poll.course.ends().map(to_rfc3339),
             never_began: poll.has_lapsed(now),
             start_delayed: poll.is_start_delayed(now),
+            expected_start: poll.find_expected_start(now).map(|day| day.to_string()),
+            decided_nothing: poll.has_decided_nothing(),
         };
         let polls = polls::public_page(ctx, &id, (Millis::MIN, ""), i64::MAX)?.iter().rev().map(to_view).collect();
         let last_accounts = LastAccounts::find(ctx, &id)?;

@@ -168,9 +168,10 @@ async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetReq
             slips.push(SlipData { room: label_unit(&slip.unit), name: slip.name, serial: slip.serial, link, share });
         }
         let calendar = &poll.rules.rules().calendar.value;
-        // The start date is printed without the year, like the end date. A delayed start has no date yet.
+        // The start date is printed without the year, like the end date. A delayed start has at most an expected day.
         let from = poll.course.begins().filter(|_| !poll.is_start_delayed(ctx.now)).and_then(|at| beginning(calendar, at));
         let from = from.and_then(|from| Some(from.split_once('年')?.1.replace(' ', "")));
+        let from = from.or_else(|| poll.find_expected_start(ctx.now).map(|day| format!("预计{}月{}日", day.month(), day.day())));
         let until = polls::format_voting_end(&poll).unwrap_or_default();
         let (title, community, host) = (poll.title_with_extent(), community.name, service.host());
         let letterhead = Frame::for_poll(ctx, &service, &poll)?.letterhead;

@@ -169,6 +169,10 @@ struct PollListItem {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     never_began: bool,
+    /// Whether the count has left every question undecided.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    decided_nothing: bool,
 }
 
 pub(in crate::api::routes) fn routes(router: &mut Router) {
@@ -214,6 +218,7 @@ fn to_poll_page(items: Vec<polls::Poll>, limit: i64, now: i64) -> Page<PollListI
     Page::new(items, limit, key, |poll| PollListItem {
         title: poll.title_with_extent(),
         never_began: poll.has_lapsed(now),
+        decided_nothing: poll.has_decided_nothing(),
         id: poll.row.id,
         state: poll.row.state,
     })

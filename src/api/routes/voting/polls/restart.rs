@@ -1,4 +1,4 @@
-//! Creates a new poll from a cancelled one.
+//! Creates a new poll from one that was cancelled, or has left questions undecided.
 
 use serde::Deserialize;
 
@@ -21,10 +21,13 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, begin_again);
 }
 
-/// Restart a cancelled poll.
+/// Restart a cancelled poll, or ask again what a poll left undecided.
 ///
 /// Creates a draft with the same texts, questions, rules and contact, and all nominations that were neither rejected nor
 /// withdrawn. The community's roll is published again, and all periods restart. Only the chair may do this.
+///
+/// After a published result, the draft has only the undecided questions, always a title of its own, and the arrangements that any
+/// next vote takes over. The road's `can_repeat` says whether there are such questions.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/begin-again",
     tag = "polls", operation_id = "begin_again", params(PollPath, RestartQuery),
     responses((status = 201, description = "A draft", body = Poll, headers(("Location" = String), ("ETag" = String)))))]

@@ -12,6 +12,7 @@ use crate::assembly::course::{LegalPeriod, Obstacle, Phase};
 use crate::flows::accounts::access;
 use crate::flows::voting::casting::turnout::Turnout;
 use crate::flows::voting::polls::{CalendarPlan, Milestone, Poll};
+use crate::flows::voting::repeat::{self, Repeat};
 use crate::flows::voting::review::ReviewOptions;
 use crate::flows::voting::timeline::{PhaseProgress, Timeline, UpcomingStep};
 use crate::flows::voting::{polls, review, timeline};
@@ -48,6 +49,16 @@ struct PollTimeline {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     start_delayed: bool,
+    /// After a late notice: the day after its period, on which the chair can begin the voting.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    expected_start: Option<String>,
+    /// Whether the published result leaves questions open that `begin-again` would ask, and no later poll does.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    can_repeat: bool,
+    /// The id of the later poll that asks such a question.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    repeated_by: Option<String>,
     /// Warnings that block no step, including warnings about overdue duties. Only the chair, members and supervisors get them.
     warnings: Vec<StepWarning>,
 }
@@ -227,6 +238,11 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let (state, stops) = (poll.phase(), milestones);
         let extension_ends = timeline::list_extension_ends(&poll).into_iter().map(to_rfc3339).collect();
         let start_delayed = poll.is_start_delayed(ctx.now);
+        let (can_repeat, repeated_by) = match repeat::find_repeat(ctx, &poll)? {
+            Repeat::Impossible => (false, None),
+            Repeat::Possible => (true, None),
+            Repeat::Begun(id) => (false, Some(id)),
+        };
         reply::json(
             200,
             &PollTimeline {
@@ -239,6 +255,9 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
                 proposed_voting,
                 extension_ends,
                 start_delayed,
+                expected_start: poll.find_expected_start(ctx.now).map(|day| day.to_string()),
+                can_repeat,
+                repeated_by,
                 warnings,
             },
         )

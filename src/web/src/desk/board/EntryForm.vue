@@ -31,15 +31,17 @@ import { loadWork, usePlace } from '../work.ts';
 import './board.css';
 import { initialAccounts, initialFields, computeClosing, namePeriod, validateEntry, toRequestBody, toRepairKey, type Defaults } from './fields.ts';
 import { toNoticeParts, toSignature } from './paper.ts';
+import { completeNews, draftPollNews, findNewsPoll, type PollNews } from './poll-news.ts';
 import { CONTRACT_WORDS, KIND_HINTS, T } from './words.ts';
 
 const { community, defaults, entryToCorrect } = defineProps<{ community: string; defaults: Defaults; entryToCorrect: BoardEntry | undefined }>();
 const router = useRouter();
 const id = useId();
 // A task's link says what is to be posted.
-const { kind: linkedKind, company, cancelled } = useRoute().query;
-// A cancellation has a draft of its own, so that no other half-written notice stands in its place.
-const draftName = entryToCorrect?.id ?? (typeof cancelled === 'string' ? cancelled : '');
+const { query } = useRoute();
+const [{ kind: linkedKind, company }, newsPoll] = [query, findNewsPoll(query)];
+// Each piece of news has a draft of its own, so that no other half-written notice stands in its place.
+const draftName = entryToCorrect?.id ?? `${query['delayed'] ? 'delayed/' : ''}${newsPoll ?? ''}`;
 const { fields, clear } = useDraft(`board/${community}/${draftName}`, initialFields(defaults, entryToCorrect));
 const isAccounts = computed(() => fields.kind === 'accounts');
 const repair = computed(() => defaults.works.find((candidate) => fields.kind === 'fund' && toRepairKey(candidate) === fields.work));
@@ -80,22 +82,13 @@ if (taskKind && !entryToCorrect) {
     fields.title ||= accountsTitle.value;
   }
 }
-/** The title of the poll whose cancellation is to be told. */
-const cancelledPoll = ref<string>();
-async function prefillCancellation(poll: string): Promise<void> {
-  const own = await read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll } } }));
-  if (own.cancelled === undefined) return;
-  cancelledPoll.value = own.title;
-  if (fields.title || fields.text) return;
-  [fields.kind, fields.title, fields.text] = ['notice', T.cancelledTitle(own.title).zh, T.cancelledText(own.title, own.cancelled).zh];
-}
-/** The service knows the notice by the poll's title and the word for “cancelled”. Owners need both too. */
-function nameCancelledPoll(poll: string): void {
-  const written = `${fields.title}\n${fields.text}`;
-  if (!written.includes(`《${poll}》`) || !written.includes(T.cancelledWord.zh)) fields.text = `${fields.text.trimEnd()}\n${T.isCancelled(poll).zh}`;
+const news = ref<PollNews>();
+async function prefillNews(poll: string): Promise<void> {
+  news.value = await draftPollNews(community, poll);
+  if (news.value && !fields.title && !fields.text) [fields.kind, fields.title, fields.text] = ['notice', news.value.title, news.value.text];
 }
 // Without the poll, the form stays empty and can still be written.
-if (typeof cancelled === 'string' && !entryToCorrect) prefillCancellation(cancelled).catch(() => undefined);
+if (newsPoll && !entryToCorrect) prefillNews(newsPoll).catch(() => undefined);
 const adoptedRules = entryToCorrect ? undefined : defaults.adopted_rules;
 watch(
   () => fields.kind,
@@ -143,7 +136,7 @@ const preview = (): Promise<void> =>
     const errors = Object.entries(validateEntry(fields, repair.value, lastAccounts, toLocal(new Date(serviceNow()).toISOString()).day));
     const fieldErrors = errors.map(([field, message]) => ({ pointer: `/${field}`, detail: say(message) }));
     if (fieldErrors.length > 0) throw new Refused('fields', say(FORM.fix), 422, 0, '', fieldErrors);
-    if (cancelledPoll.value) nameCancelledPoll(cancelledPoll.value);
+    if (news.value) fields.text = completeNews(news.value, fields.title, fields.text);
     const words = { text: `${fields.title}\n${fields.text}` };
     const found = await read(api.POST('/api/v1/communities/{community}/board/preview', { params: { path: { community } }, body: words }));
     personalNumbers.value = found.numbers;
@@ -171,7 +164,7 @@ const post = (): Promise<void> =>
       <p :id="`${id}-hint`" class="hint">{{ say(KIND_HINTS[fields.kind]) }}</p>
     </div>
     <TextField v-model="fields.title" :label="say(T.title)" :wrong="wrong['title']" />
-    <p v-if="cancelledPoll" class="panel">{{ say(T.cancelledNote) }}</p>
+    <p v-if="news" class="panel">{{ say(news.note) }}</p>
     <p v-if="fields.text === adoptedRules?.text" class="panel">{{ say(T.rulesFilledIn) }}</p>
     <p v-if="mayBeContract" class="panel warn"
       >{{ say(T.maybeContract) }} <button type="button" class="small-button" @click="fields.kind = 'service_contract'">{{ say(T.makeContract) }}</button></p

@@ -71,6 +71,18 @@ export const T = {
     '可以改成自己的话。没有写明取消的是哪次表决，系统会在末尾补一句。',
     'You may use your own words. If they do not say which vote is cancelled, a sentence is added at the end.',
   ),
+  delayedTitle: (poll: string): Said => said(`关于《${poll}》推迟开始投票的通知`, `“${poll}”: the voting begins later`),
+  delayedText: (poll: string, planned: string, expected: string, end: string): Said =>
+    said(
+      `《${poll}》原定 ${planned} 开始投票。因为会议公告贴晚了，要等公告期满，投票预计推迟到${expected}开始。\n截止时间不变，仍是 ${end}。\n会议公告的其他内容不变；已经收到的投票通知单照常有效，请留好。`,
+      `The voting on “${poll}” was to begin on ${planned}. Its notice was hung late, so it is expected to begin on ${expected}.\nIt still ends on ${end}.\nAll else in the notice stands, and slips stay valid.`,
+    ),
+  delayedWord: said('推迟', 'delayed'),
+  isDelayed: (poll: string): Said => said(`《${poll}》推迟开始投票。`, `The voting on “${poll}” is delayed.`),
+  delayedNote: said(
+    '可以改成自己的话。打算公开写明理由、按原定时间开始的，不要发这份通知。',
+    'You may use your own words. Do not post this if you mean to begin on time, with a public reason.',
+  ),
   rulesFilledIn: said(
     '已经填好业主大会通过的文本。表决时有附件的，请一并添加；只改了几条的，请换成改好的全文。',
     'The adopted text is filled in. Add its annexes, if it had any. If it only amends the rules, put in the whole amended text.',

@@ -6,7 +6,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
 import { listPolls } from '../polls.ts';
-import { STATES } from '../words.ts';
+import { nameState } from '../words.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import { T } from './words.ts';
 
@@ -25,11 +25,12 @@ const asked = ask(async () => (await listPolls(community)).filter(({ state }) =>
         <li v-for="own in polls" :key="own.id">
           <span class="grow"
             ><strong lang="zh-CN">{{ own.title }}</strong
-            ><span class="tag apart" :class="{ good: own.state !== 'cancelled' }">{{ say(STATES[own.state]) }}</span></span
+            ><span class="tag apart" :class="{ good: own.state !== 'cancelled' && !own.decided_nothing }">{{ say(nameState(own)) }}</span></span
           >
           <template v-if="own.state !== 'cancelled'">
             <RouterLink class="small-button" :to="linkTo('result', community, own.id)">{{ say(T.result) }}</RouterLink>
-            <RouterLink class="small-button" :to="linkTo('filing', community, own.id)">{{ say(T.heading) }}</RouterLink>
+            <RouterLink v-if="own.decided_nothing" class="small-button" :to="linkTo('', community, own.id)">{{ say(T.toProgress) }}</RouterLink>
+            <RouterLink v-else class="small-button" :to="linkTo('filing', community, own.id)">{{ say(T.heading) }}</RouterLink>
           </template>
           <RouterLink v-else class="small-button" :to="linkTo('', community, own.id)">{{ say(T.toCancelled) }}</RouterLink>
         </li>

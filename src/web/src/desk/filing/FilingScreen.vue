@@ -54,7 +54,7 @@ const asked = ask(async () => {
     papers,
     due,
     law: tasks.find((task) => due && findFilingDay(poll, [task]) === due)?.law,
-    verdict: judgeFiling(own.state, filing, due),
+    verdict: judgeFiling(own.state, filing, due, own.decided_nothing),
     ready: papers.filter(({ files }) => files > 0).length,
     counted: isCounted(own.state),
     // The list of the elected has its row.
@@ -95,7 +95,7 @@ async function showMinutes(): Promise<void> {
       <button type="button" class="button" :class="{ main: verdict.next === 'download' }" :disabled="sending" @click="save"
         ><AppIcon :icon="Download" />{{ say(T.download) }}</button
       >
-      <button type="button" class="button" :class="{ main: verdict.next === 'print' }" :disabled="sending" @click="beginPrinting"
+      <button v-if="!own.decided_nothing" type="button" class="button" :class="{ main: verdict.next === 'print' }" :disabled="sending" @click="beginPrinting"
         ><AppIcon :icon="Printer" />{{ say(T.printAll) }}</button
       >
     </PageActions>
@@ -112,7 +112,7 @@ async function showMinutes(): Promise<void> {
         <ShareMeter :part="ready" :whole="papers.length" />
       </div>
     </section>
-    <ul v-if="counted && own.state !== 'filed' && filing.gaps.length > 0" class="panel warn filing-gaps">
+    <ul v-if="counted && own.state !== 'filed' && !own.decided_nothing && filing.gaps.length > 0" class="panel warn filing-gaps">
       <li v-for="gap in filing.gaps" :key="gap.key">
         <AppIcon :icon="TriangleAlert" />{{ say(gap) }}
         <RouterLink v-if="REMEDIES[gap.key]" :to="linkTo(REMEDIES[gap.key] ?? '', community, poll)">{{ say(T.remedy) }}</RouterLink>
@@ -127,7 +127,7 @@ async function showMinutes(): Promise<void> {
         />
       </li>
     </ul>
-    <template v-if="own.state !== 'cancelled'">
+    <template v-if="own.state !== 'cancelled' && (!own.decided_nothing || filing.dealings.length > 0)">
       <div class="grid filing-main">
         <PapersTable
           v-bind="path"

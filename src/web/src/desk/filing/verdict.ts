@@ -21,10 +21,15 @@ const SIGN = said('打印，签字，拍照上传。', 'Print, sign and upload t
 const HAND_IN = said('下载备案包，交上去以后在这里记下。', 'Download the bundle, hand it in, and record that here.');
 
 /** `due` is the last day, `2027-06-22`. */
-export function judgeFiling(state: string, { checklist, gaps, dealings }: Schema<'Filing'>, due: string | undefined): Verdict {
+export function judgeFiling(state: string, { checklist, gaps, dealings }: Schema<'Filing'>, due: string | undefined, isUndecided = false): Verdict {
   const settled = (heading: Said, advice: Said): Verdict => ({ heading, advice, isDue: false });
   if (state === 'filed') return settled(said('已经备案', 'Filed'), said('材料还可以打印、下载。', 'The papers can still be printed and downloaded.'));
   if (state === 'cancelled') return settled(said('表决已取消，不用备案', 'The vote is cancelled'), said('没有要交的材料。', 'There is nothing to file.'));
+  if (isUndecided)
+    return settled(
+      said('没有形成决定，不用备案', 'Nothing is decided, so nothing is filed'),
+      said('请把结果告诉街道。要留底的，可以下载全部材料。', 'Tell the office the result. You can download all papers to keep.'),
+    );
   if (!isCounted(state))
     return settled(
       said('计票完成以后才能备案', 'Filing comes after the count'),

@@ -88,6 +88,7 @@ export const T = {
 
   filed: said('以往的表决', 'Past votes'),
   newPoll: said('新建表决', 'New vote'),
+  toProgress: said('看进度', 'See the progress'),
   toCancelled: said('查看或重新开始', 'See it, or begin again'),
   noneFiled: said(
     '还没有哪次业主大会表决办完。结果生效以后，它的结果和材料会留在这里。记名表决在“意见与签名”里。',

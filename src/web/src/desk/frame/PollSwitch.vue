@@ -10,7 +10,7 @@ import { NEVER_BEGAN } from '../../base/lapse.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { linkTo } from '../link.ts';
 import { choosePlace, hasLapsedIn, isAboutOnePoll, isDue, isInGroup, tasksOf } from '../work.ts';
-import { STATES } from '../words.ts';
+import { nameState } from '../words.ts';
 import DropMenu from './DropMenu.vue';
 import type { ShownPoll } from './shown-poll.ts';
 import TaskBadge from './TaskBadge.vue';
@@ -18,7 +18,7 @@ import TaskBadge from './TaskBadge.vue';
 const { community, poll } = defineProps<{ community: Schema<'CommunityWork'>; poll: ShownPoll }>();
 const route = useRoute();
 const router = useRouter();
-const state = computed(() => (hasLapsedIn(community, poll.id) ? NEVER_BEGAN : STATES[poll.state]));
+const state = computed(() => (hasLapsedIn(community, poll.id) ? NEVER_BEGAN : nameState(poll)));
 const hasChoice = computed(() => isInGroup(community) || community.polls.some((other) => other.poll !== poll.id));
 const pollTasks = computed(() => tasksOf(community)?.tasks.filter((task) => isDue(task) && task.poll !== undefined) ?? []);
 const waitingElsewhere = computed(() => pollTasks.value.filter((task) => task.poll !== poll.id).length);
@@ -45,7 +45,7 @@ const NEW = said('新建表决', 'New vote');
       <button v-for="other in community.polls" :key="other.poll" type="button" :aria-current="other.poll === poll.id" @click="choose(other.poll)">
         <AppIcon :icon="Check" class="mark" />
         <span class="grow" lang="zh-CN">{{ other.title }}</span>
-        <span v-if="community.polls.length > 1" class="tag">{{ say(hasLapsedIn(community, other.poll) ? NEVER_BEGAN : STATES[other.state]) }}</span>
+        <span v-if="community.polls.length > 1" class="tag">{{ say(hasLapsedIn(community, other.poll) ? NEVER_BEGAN : nameState(other)) }}</span>
         <TaskBadge :count="pollTasks.filter((task) => task.poll === other.poll).length" />
       </button>
       <RouterLink v-if="isInGroup(community)" :to="linkTo('polls/new', community.community)"><AppIcon :icon="Plus" />{{ say(NEW) }}</RouterLink>

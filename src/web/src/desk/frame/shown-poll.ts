@@ -10,6 +10,7 @@ export interface ShownPoll {
   readonly id: string;
   readonly title: string;
   readonly state: Phase;
+  readonly decided_nothing: boolean | undefined;
   /** Whether it has an election; undefined until the service has said so. */
   readonly elects: boolean | undefined;
 }
@@ -35,6 +36,14 @@ export function useShownPoll(): ComputedRef<ShownPoll | undefined> {
   return computed(() => {
     const known = details.value?.id === id.value ? details.value : undefined;
     const poll = place.poll.value ?? known;
-    return poll && { id: id.value, title: poll.title, state: poll.state, elects: known?.items.some(({ type }) => type === 'committee') };
+    return (
+      poll && {
+        id: id.value,
+        title: poll.title,
+        state: poll.state,
+        decided_nothing: poll.decided_nothing,
+        elects: known?.items.some(({ type }) => type === 'committee'),
+      }
+    );
   });
 }

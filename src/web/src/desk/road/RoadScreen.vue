@@ -54,7 +54,7 @@ const awaitsNotice = computed(() => first.value?.task.kind === 'post_cancellatio
 /** Without those that a task on this screen is about. */
 const blockers = computed(() => {
   const road = asked.value?.road;
-  if (!road?.next || hasLapsed.value) return [];
+  if (!road?.next || hasLapsed.value || (asked.value?.poll.decided_nothing && road.state !== 'counted')) return [];
   const shown = tasks.value.map(({ task }) => findRemovedBlocker(task, road.state));
   return road.next.blockers.filter(({ code }) => !shown.includes(code));
 });
@@ -111,7 +111,7 @@ const refresh = (): Promise<unknown> => Promise.all([asked.again(), loadWork()])
 
 const { sending, problem, key, send } = useForm();
 const router = useRouter();
-/** A new poll with what the cancelled one had. */
+/** A new poll with what this one had, if it was cancelled, or with what it left undecided. */
 const beginAgain = (): Promise<void> =>
   send(async () => {
     const made = await read(
@@ -119,9 +119,10 @@ const beginAgain = (): Promise<void> =>
         params: { path: { community, poll }, query: { new_title: true }, header: key('') },
       }),
     );
+    const news = state.value === 'cancelled' ? T.begunAgain : T.repeatBegun;
     await loadWork();
     await router.push(`/c/${community}/p/${made.id}/items`);
-    tell(T.begunAgain);
+    tell(news);
   });
 
 const open = ref<'back' | 'cancel'>();
@@ -155,6 +156,20 @@ async function done(): Promise<void> {
                 say(T.beginAgain)
               }}</button
             >
+            <button
+              v-else-if="leads && progress.road.can_repeat"
+              type="button"
+              class="button"
+              :class="{ main: first?.task.kind === 'elect_again' }"
+              :disabled="sending"
+              @click="beginAgain"
+              >{{
+                say(progress.poll.decided_nothing ? T.repeat : T.repeatOpen)
+              }}</button
+            >
+            <RouterLink v-else-if="progress.road.repeated_by" class="button" :to="linkTo('', community, progress.road.repeated_by)">{{
+              say(T.toRepeat)
+            }}</RouterLink>
           </template>
         </NextCard>
         <section v-if="blockers.length > 0 || needsOffers" class="card">

@@ -13,7 +13,7 @@ import { tasksOf, usePlace } from '../work.ts';
 import { dayFrom, findFilingDay, findPeriodStart, nameDay } from './dates.ts';
 import { isCounted, type Progress } from './progress.ts';
 import './road.css';
-import { aboutDay, STOPS } from './words.ts';
+import { aboutDay, STOPS, T } from './words.ts';
 
 const { progress, brief = false } = defineProps<{ progress: Progress /** Without the stages that pass by themselves. */; brief?: boolean }>();
 const place = usePlace();
@@ -29,10 +29,11 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Said | unde
     ended ??
     (reached && (findPeriodStart(progress.poll, state) ?? reached)) ??
     (state === 'open' && progress.road.state !== 'cancelled' ? meeting?.opens : undefined);
+  if (state === 'open' && progress.road.expected_start) return aboutDay(short(nameDay(dayFrom(progress.road.expected_start))));
   if (at && state === 'open' && progress.road.start_delayed) return said(`原定${short(day(at)).zh}`, `was ${short(day(at)).en}`);
   if (at) return isOld(at) ? day(at) : short(day(at));
   const stage = progress.road.plan.find((one) => one.state === (state === 'closed' ? 'open' : state));
-  // After the count the filing has the date of its task, and a poll that decided nothing has none.
+  // After the count the filing has the date of its task, if there is one yet.
   const filingDay = isCounted(progress.road.state) ? findFilingDay(id, tasksOf(place.community.value)?.tasks ?? []) : stage?.until;
   const plannedDay = state === 'closed' ? stage?.until : stage?.from;
   const date = state === 'filed' ? filingDay : plannedDay;
@@ -49,10 +50,12 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Said | unde
 
 const stops = computed(() => {
   const { stops: all, state } = progress.road;
+  const isUndecided = progress.poll.decided_nothing === true;
   return all
+    .filter((stop) => !isUndecided || stop.state !== 'filed' || stop.reached_at !== undefined)
     .filter((stop) => !brief || stop.state === state || !MINOR.includes(stop.state))
     .map((stop) => ({
-      name: STOPS[stop.state],
+      name: isUndecided && stop.state === 'final' ? T.ended : STOPS[stop.state],
       date: dateOf(stop),
       isHere: stop.state === state,
       isPast: stop.state !== state && stop.reached_at !== undefined,

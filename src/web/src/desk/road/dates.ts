@@ -132,16 +132,20 @@ export function listPlanned(plan: readonly Schema<'PlanStage'>[], road?: Schema<
 
 export function listDates(poll: Schema<'Poll'>, road: Schema<'PollRoad'>, tasks: readonly Schema<'EstateTask'>[], groupUntil?: string): Dates {
   if (hasLapsed(tasks, poll.id) || road.state === 'cancelled') return { spans: [], milestones: [] };
-  const planned = listPlanned(road.plan, road);
+  const planned = listPlanned(
+    road.plan.filter(({ state }) => !poll.decided_nothing || state !== 'final'),
+    road,
+  );
   const [spans, milestones]: [Span[], Milestone[]] = [[...planned.spans], []];
   const closes = closeOf(poll);
   if (poll.meeting && closes) {
     const [first, last] = [dayAt(poll.periods.find(({ period }) => period === 'vote_window')?.began ?? poll.meeting.opens), lastDayBefore(closes)];
     if (!road.start_delayed) spans.push({ kind: 'voting', first, last });
-    const [name, brief] = road.start_delayed
-      ? [said('原定开始投票，开始时间待定', 'Voting was to begin; its start is open'), said('原定', 'was due')]
-      : [said('投票开始', 'Voting begins'), said('投票', 'opens')];
-    milestones.push({ day: first, name, brief });
+    const [name, brief] =
+      road.start_delayed && !road.expected_start
+        ? [said('原定开始投票，开始时间待定', 'Voting was to begin; its start is open'), said('原定', 'was due')]
+        : [said('投票开始', 'Voting begins'), said('投票', 'opens')];
+    milestones.push(road.expected_start ? { day: dayFrom(road.expected_start), name, brief, plan: 'proposed' } : { day: first, name, brief });
     milestones.push({ day: last, name: said('投票截止', 'Voting ends'), brief: said('截止', 'closes') });
   }
   for (const { period, began, last_day: lastDay } of poll.periods) {

@@ -126,6 +126,7 @@ function addToTask({ kind, days_left: daysLeft }: Task, roles: readonly Role[]):
       return { lines: [NEXT.emptyBoxesHow], ways: [{ name: NEXT.toOpening, path: 'count' }] };
     case 'finish_count':
       return { lines: service.demo ? [NEXT.demoCounts] : [], ways: [] };
+    case 'elect_again':
     case 'post_result':
     case 'make_final':
       return { lines: [], ways: [TO_RESULT] };
@@ -157,6 +158,11 @@ export function findNextStep(progress: Progress, roles: readonly Role[], first: 
 function findByState({ poll, road }: Progress, roles: readonly Role[]): NextStep {
   if (road.warnings.some(({ code }) => code === 'nomination_runs')) {
     return { heading: NEXT.waitsForNominations, lines: [NEXT.mayStand], ways: [{ name: NEXT.toNominations, path: 'nominations' }], isWait: true };
+  }
+  if (poll.decided_nothing && (road.state === 'published' || road.state === 'final')) {
+    const again = road.can_repeat ? [T.repeatNote] : road.repeated_by ? [NEXT.isRepeated] : [];
+    const lines = [road.state === 'published' ? NEXT.mayObject : NEXT.nothingToFile, ...again];
+    return { heading: NEXT.undecided, lines, ways: [...toAudit(poll, roles), TO_RESULT], isWait: true };
   }
   if (road.start_delayed && road.next?.blockers.length === 0) return { heading: NEXT.waitsForVoting, lines: [NEXT.startDelayed], ways: [], isWait: true };
   if (road.next) {

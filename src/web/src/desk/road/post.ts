@@ -1,6 +1,6 @@
 /** What the owners' WeChat group is told about a poll at each of its public steps. */
 import { said, type Said } from '../../audit/said.ts';
-import { deadline, moment } from '../calendar.ts';
+import { dayNamed, deadline, moment } from '../calendar.ts';
 import type { Post } from '../parts/group-post.ts';
 import type { Task } from '../work.ts';
 import { closeOf } from './dates.ts';
@@ -18,6 +18,7 @@ const NEWS: Readonly<Record<string, Said>> = {
   final: FINAL,
   filed: FINAL,
 };
+const UNDECIDED = said('这次表决没有形成决定。重新表决的，另行公告。', 'Nothing is decided. A new vote would be announced.');
 const KEEP_SLIP = said('自己家的通知单，不要拍照发到群里。', 'Never post a photo of your own slip.');
 
 interface Known {
@@ -28,12 +29,16 @@ interface Known {
 }
 
 /** There is no post while nothing new is public. */
-export function writePollPost({ poll, road: { state, start_delayed: isDelayed } }: Progress, { results = [], tasks = [] }: Known = {}): Post | undefined {
-  const news = NEWS[state];
+export function writePollPost(
+  { poll, road: { state, start_delayed: isDelayed, expected_start: expected } }: Progress,
+  { results = [], tasks = [] }: Known = {},
+): Post | undefined {
+  const news = NEWS[state] && poll.decided_nothing ? UNDECIDED : NEWS[state];
   if (!news || hasLapsed(tasks, poll.id)) return undefined;
   const closes = closeOf(poll);
   const opens = poll.meeting ? moment(poll.meeting.opens).zh : '';
-  const start = isDelayed ? said(`原定 ${opens} 开始投票，开始时间待定，请留意通知`, 'Voting is delayed') : said(`${opens} 开始投票`, 'Voting begins');
+  const later = expected ? `预计推迟到${dayNamed(expected).zh}` : '开始时间待定';
+  const start = isDelayed ? said(`原定 ${opens} 开始投票，${later}，请留意通知`, 'Voting is delayed') : said(`${opens} 开始投票`, 'Voting begins');
   const voting =
     (state === 'announced' || state === 'open') && poll.meeting && closes
       ? [...(state === 'announced' ? [start] : []), said(`${deadline(closes).zh} 截止`, 'Voting ends'), KEEP_SLIP]

@@ -118,6 +118,18 @@ export const T = {
   ),
   offersDrawn: said('发布时抽签排定方案的顺序，可能和预览不同。', 'The order of the offers is drawn now, and may differ from the preview.'),
   beginAgain: said('用这些内容重新开始', 'Begin again with these contents'),
+  repeat: said('用这些内容重新表决', 'Vote again with these contents'),
+  repeatOpen: said('没有定下来的，重新表决', 'Vote again on what is undecided'),
+  repeatNote: said(
+    '没有形成决定的事项可以重新表决：内容会抄到新的表决里，名册、公告都要重新公示满天数。',
+    'What is undecided can be asked again. Its texts are taken along, and all is published for its whole period again.',
+  ),
+  repeatBegun: said(
+    '新的表决已经建好。请核对内容；有候选人的，请问问他们是不是还参选。',
+    'The new vote is made. Check its texts, and ask any candidates whether they still stand.',
+  ),
+  toRepeat: said('去看重新发起的表决', 'To the new vote'),
+  ended: said('结束', 'Ended'),
   beginAgainNote: said(
     '填好的内容会抄到新的表决里；公示过的，要重新公示满天数。',
     'All that was entered is taken along; what was published is published for its whole period again.',
@@ -231,6 +243,9 @@ export const NEXT = {
   deliver: said('把投票通知单送到每一户', 'Deliver a slip to every home'),
   waitsForVoting: said('等投票开始', 'Waiting for the voting to begin'),
   isFinal: said('结果已经生效', 'The result is final'),
+  undecided: said('这次表决没有形成决定', 'This vote has decided nothing'),
+  nothingToFile: said('不用备案。', 'There is nothing to file.'),
+  isRepeated: said('已经重新发起了一次表决。', 'A new vote has been begun.'),
   startDelayed: said('投票不会自动开始，要等负责人来开始。', 'The voting will not begin by itself; the chair has to begin it.'),
   opensByItself: said('到时间投票会自动开始。', 'The voting begins by itself at its time.'),
   voting: said('业主正在投票', 'Voting is open'),

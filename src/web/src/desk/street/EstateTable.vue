@@ -8,7 +8,7 @@ import ShareMeter from '../../base/parts/ShareMeter.vue';
 import { twoThirds } from '../../public/turnout/quorum.ts';
 import { dayNamed } from '../calendar.ts';
 import { linkTo } from '../link.ts';
-import { STATES } from '../words.ts';
+import { nameState } from '../words.ts';
 import { choosePlace } from '../work.ts';
 import ChairPhone from './ChairPhone.vue';
 import { describeStatus, STEP_COUNT, STEPS, type EstateRow } from './status.ts';
@@ -50,7 +50,7 @@ const shortTitle = (title: string, estate: string): string => (title.startsWith(
             </td>
             <td class="keep"
               ><span class="pips" aria-hidden="true"><b v-for="step in STEP_COUNT" :key="step" :class="{ done: step <= STEPS[poll.state] }" /></span>{{
-                say(STATES[poll.state])
+                say(nameState(poll))
               }}</td
             >
           </template>

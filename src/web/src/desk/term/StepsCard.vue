@@ -7,7 +7,7 @@ import { say } from '../../base/lang.ts';
 import TaskLines from '../today/TaskLines.vue';
 import { listTasks } from '../today/tasks.ts';
 import { usePlace } from '../work.ts';
-import { findTaskAction, type Action, type IsAllowed, type Term } from './term.ts';
+import { findTaskAction, isTermTask, type Action, type IsAllowed, type Term } from './term.ts';
 import { describeMoreSteps, T } from './words.ts';
 
 const SHOWN_AT_FIRST = 3;
@@ -15,11 +15,7 @@ const SHOWN_AT_FIRST = 3;
 const { term, isAllowed } = defineProps<{ term: Term; isAllowed: IsAllowed }>();
 const emit = defineEmits<{ act: [Action] }>();
 const [place, route, router] = [usePlace(), useRoute(), useRouter()];
-// Changes that wait for confirmation have their own card above, and members are invited at their seats.
-const isOfTerm = ({ area, kind }: Schema<'EstateTask'>): boolean => area === 'term' && kind !== 'term_proposals' && kind !== 'invite_members';
-/** Those of a running election or recall: a draft's tasks take the place of the duty to begin it. */
-const isOfTermPoll = ({ poll }: Schema<'EstateTask'>): boolean => term.outlook?.polls.some(({ id }) => id === poll) ?? false;
-const lines = computed(() => listTasks(place.community.value, (task) => isOfTerm(task) || isOfTermPoll(task)));
+const lines = computed(() => listTasks(place.community.value, (task) => isTermTask(task, term)));
 const showsAll = ref(false);
 
 function findAction(task: Schema<'EstateTask'>): Action | undefined {

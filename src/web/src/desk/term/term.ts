@@ -48,3 +48,10 @@ export function splitNames(text: string): string[] {
     .map((name) => name.trim())
     .filter(Boolean);
 }
+
+/** Whether a task belongs among the committee's next steps. The tasks of an election or a recall take the place of the duty to begin it. */
+export function isTermTask({ area, kind, poll }: Schema<'EstateTask'>, { outlook }: Term): boolean {
+  // Changes that wait for confirmation have their own card, and members are invited at their seats.
+  if (area === 'term') return kind !== 'term_proposals' && kind !== 'invite_members';
+  return kind === 'elect_again' || (outlook?.polls.some(({ id }) => id === poll) ?? false);
+}

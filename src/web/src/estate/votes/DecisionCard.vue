@@ -8,6 +8,7 @@ import { day } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import { DECIDED_NOTHING } from '../../base/undecided.ts';
 import { outcomeOf, tagOf } from '../../public/result/verdict.ts';
 import type { EstatePoll } from './states.ts';
 
@@ -36,7 +37,7 @@ const EVIDENCE_LINKS = [
   <section class="card lines outcomes">
     <div class="card-head"><h2 lang="zh-CN">{{ poll.title }}</h2></div>
     <p class="small soft"
-      >{{ say(poll.state === 'published' ? T.resultNotFinal : T.resultFinal)
+      >{{ say(poll.decided_nothing ? DECIDED_NOTHING : poll.state === 'published' ? T.resultNotFinal : T.resultFinal)
       }}<template v-if="poll.closes"> · {{ say(T.closedOn) }}{{ say(day(new Date(Date.parse(poll.closes) - 1).toISOString())) }}</template></p
     >
     <AskedPart v-slot="{ value }" :asked="outcomes">

@@ -1,6 +1,6 @@
 /** What the estate's page says of a poll that is under way. */
 import { said, type Said } from '../../audit/said.ts';
-import { day, deadline, short } from '../../base/figures.ts';
+import { day, dayNamed, deadline, short } from '../../base/figures.ts';
 import { NEVER_BEGAN } from '../../base/lapse.ts';
 import type { Estate } from '../estate.ts';
 import type { Thing } from '../me/thing.ts';
@@ -19,11 +19,15 @@ const RUNNING_STATES: Readonly<Partial<Record<EstatePoll['state'], Said>>> = {
   published: said('结果公示', 'Result published'),
 };
 
-function describePoll({ state, opens, closes, never_began: neverBegan, start_delayed: isDelayed }: EstatePoll): Said | undefined {
+function describePoll({ state, opens, closes, never_began: neverBegan, start_delayed: isDelayed, expected_start: expected }: EstatePoll): Said | undefined {
   if (neverBegan) return NEVER_BEGAN;
   if (state === 'open' && closes) {
     const { zh, en } = short(deadline(closes));
     return said(`正在投票，${zh} 截止`, `Voting now, until ${en}`);
+  }
+  if (expected) {
+    const { zh, en } = short(dayNamed(expected));
+    return said(`预计推迟到${zh}投票`, `Delayed; expected on ${en}`);
   }
   if (state === 'announced' && opens) {
     const { zh, en } = short(day(opens));

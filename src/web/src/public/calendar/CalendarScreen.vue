@@ -8,7 +8,8 @@ import { query, type Page, type RowOf } from '../../base/asked.ts';
 import { day, dayNamed, deadline, moment } from '../../base/figures.ts';
 import MoreRows from '../../base/parts/MoreRows.vue';
 import { now, path, type Poll } from '../poll.ts';
-import { period, reached, type Stop } from '../states.ts';
+import { isUndecided, period, reached, type Stop } from '../states.ts';
+import { ENDED } from '../words.ts';
 
 const { poll } = defineProps<{ poll: Poll }>();
 /** Its days stay in sight as evidence, but no longer hold. */
@@ -22,6 +23,7 @@ const W = {
   voidPeriods: said('取消以前的期限（已作废）', 'Periods before the cancellation (void)'),
   opens: said('开始', 'begins'),
   wasDue: said('原定开始', 'was to begin'),
+  expected: said('预计开始', 'expected'),
   closes: said('截止', 'ends'),
   periods: said('法律和表决规则定的期限', 'Periods set by law and by the rules'),
   none: said('还没有开始的期限。', 'No period has begun yet.'),
@@ -67,6 +69,17 @@ function tagOf(period: string, ends: string): keyof typeof W {
   return poll.late.some((own) => own.period === period) ? 'missed' : 'met';
 }
 
+const periods = computed(() => poll.periods.filter((own) => own.period !== 'filing' || !isUndecided(poll)));
+
+const PERIOD_OF: Readonly<Record<string, string>> = { publish_roll: 'roll', publish_candidates: 'candidates', announce: 'notice', publish_result: 'result_comment' };
+/** The other pages date a step by its period, which begins when its notice hangs. */
+function describeHanging(step: Step, steps: readonly Step[]): Said | undefined {
+  const began = period(poll, PERIOD_OF[step.action] ?? '')?.began;
+  const isLast = steps.filter(({ action }) => action === step.action).pop() === step;
+  if (!began || !isLast || day(began).zh === day(step.at).zh) return undefined;
+  return said(`这是网上公布的时间；公告${day(began).zh}贴好，期限从那天算起。`, `That was online. Its notice was hung on ${day(began).en}, when its period began.`);
+}
+
 /** The voting ends as announced, even if the service closes it later. */
 const timeOf = ({ action, at }: Step): Said => (action === 'close' && poll.meeting ? deadline(poll.meeting.closes) : moment(at));
 
@@ -101,6 +114,10 @@ const nameOf = (name: string): Said => period(poll, name)?.name ?? W.otherPeriod
     <dl class="facts">
       <dt>{{ say(poll.start_delayed ? W.wasDue : W.opens) }}</dt>
       <dd>{{ say(moment(period(poll, 'vote_window')?.began ?? poll.meeting.opens)) }}</dd>
+      <template v-if="poll.expected_start">
+        <dt>{{ say(W.expected) }}</dt>
+        <dd>{{ say(dayNamed(poll.expected_start)) }}</dd>
+      </template>
       <dt>{{ say(W.closes) }}</dt>
       <dd>{{ say(deadline(poll.meeting.closes)) }}</dd>
     </dl>
@@ -110,7 +127,7 @@ const nameOf = (name: string): Said => period(poll, name)?.name ?? W.otherPeriod
     <h2 id="periods">{{ say(isCancelled ? W.voidPeriods : W.periods) }}</h2>
     <p v-if="poll.periods.length === 0">{{ say(W.none) }}</p>
     <ul v-else class="history">
-      <li v-for="own in poll.periods" :key="own.period">
+      <li v-for="own in periods" :key="own.period">
         <div class="row spread">
           <b>{{ say(own.name) }}</b>
           <span v-if="own.ends && !own.lacks_photos && !isCancelled" class="tag" :class="{ good: ['runs', 'open', 'met'].includes(tagOf(own.period, own.ends)) }">{{ say(W[tagOf(own.period, own.ends)]) }}</span>
@@ -152,8 +169,9 @@ const nameOf = (name: string): Said => period(poll, name)?.name ?? W.otherPeriod
       <template #default="{ rows }">
         <ol class="history">
           <li v-for="(step, index) in rows" :key="index">
-            <b>{{ say(ACTIONS[step.action] ?? W.otherStep) }}</b>
+            <b>{{ say(step.action === 'make_final' && isUndecided(poll) ? ENDED : (ACTIONS[step.action] ?? W.otherStep)) }}</b>
             <p class="soft">{{ say(timeOf(step)) }}</p>
+            <p v-if="describeHanging(step, rows)" class="small soft">{{ say(describeHanging(step, rows) as Said) }}</p>
             <p v-if="step.reason">{{ say(W.why) }}<span lang="zh-CN">{{ step.reason }}</span></p>
             <p v-if="step.override_reason">{{ say(W.early) }}<span lang="zh-CN">{{ step.override_reason }}</span></p>
           </li>

@@ -3,13 +3,13 @@
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { extentSaid } from '../../base/extent.ts';
-import { deadline, left, moment, short } from '../../base/figures.ts';
+import { dayNamed, deadline, left, moment, short } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import { NEVER_BEGAN } from '../../base/lapse.ts';
 import { titleOf } from '../../base/poll-title.ts';
 import { now, type Poll } from '../poll.ts';
-import { period } from '../states.ts';
-import { STATES } from '../words.ts';
+import { isUndecided, period } from '../states.ts';
+import { ENDED, STATES } from '../words.ts';
 import type { Summary } from './summary.ts';
 
 const { poll, summary } = defineProps<{ poll: Poll; summary: Summary | undefined }>();
@@ -23,6 +23,11 @@ const TAGS: Readonly<Record<string, Said>> = {
   published: said('结果公示', 'Result'),
   filed: said('已备案', 'Filed'),
 };
+
+const tag = computed(() => {
+  if (poll.never_began) return NEVER_BEGAN;
+  return poll.state === 'final' && isUndecided(poll) ? ENDED : (TAGS[poll.state] ?? poll.state_name);
+});
 
 /** Until when the present state lasts, where that is known. */
 const ends = computed(() => {
@@ -40,21 +45,18 @@ const ends = computed(() => {
 /** A period can still grow longer until the photos of its notice are in. */
 const awaitsPhotos = computed(() => poll.periods.some((own) => own.lacks_photos && own.period !== 'notice'));
 
-/** The timer and the cache of the poll need a moment, so a start is late only after this many milliseconds. */
-const GRACE_MS = 300_000;
 const until = computed((): Said | undefined => {
   if (ends.value === undefined) return undefined;
   const [from, to] = [short(moment(ends.value)), short(deadline(ends.value))];
-  if (poll.state === 'announced' && Date.parse(ends.value) + GRACE_MS < now.value)
-    return said(`原定 ${from.zh} 开始，现在还没有开始`, `Planned for ${from.en}, but not begun yet`);
-  const notice = period(poll, 'notice');
-  if (poll.start_delayed && notice?.ends && !notice.lacks_photos) {
-    const end = short(deadline(notice.ends));
+  if (poll.expected_start) {
+    const expected = short(dayNamed(poll.expected_start));
     return said(
-      `原定 ${from.zh} 开始；公告贴晚了，${end.zh} 才期满，开始时间待定`,
-      `Planned for ${from.en}; the notice hangs until ${end.en}, so the start is not fixed`,
+      `原定 ${from.zh} 开始；公告贴晚了，预计推迟到${expected.zh}`,
+      `Planned for ${from.en}; the notice was late, so it is expected on ${expected.en}`,
     );
   }
+  if (poll.start_delayed && Date.parse(ends.value) < now.value)
+    return said(`原定 ${from.zh} 开始，现在还没有开始`, `Planned for ${from.en}, but not begun yet`);
   if (poll.start_delayed)
     return said(`原定 ${from.zh} 开始；公告没有按时贴，开始时间待定`, `Planned for ${from.en}; the notice was late, so the start is not fixed`);
   if (awaitsPhotos.value) return Date.parse(ends.value) > now.value ? said(`至少到 ${to.zh}`, `at least until ${to.en}`) : undefined;
@@ -73,7 +75,7 @@ const timeLeft = computed(() => (ends.value !== undefined && isFixed.value && Da
 <template>
   <div class="cover">
     <p>
-      <span class="tag lamp">{{ say(poll.never_began ? NEVER_BEGAN : (TAGS[poll.state] ?? poll.state_name)) }}</span>{{ ' ' }}
+      <span class="tag lamp">{{ say(tag) }}</span>{{ ' ' }}
       <span v-if="summary && until" class="keep">{{ say(until) }}</span>
       <span v-else-if="timeLeft" class="keep">{{ say(timeLeft) }}</span>
     </p>

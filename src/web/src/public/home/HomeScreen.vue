@@ -15,10 +15,10 @@ import RelayNote from '../parts/RelayNote.vue';
 import StruckNote from '../parts/StruckNote.vue';
 import { linkTo } from '../place.ts';
 import { now, type Poll } from '../poll.ts';
-import { period, reached, rollHangs, type Stop } from '../states.ts';
+import { isUndecided, period, reached, rollHangs, type Stop } from '../states.ts';
 import TurnoutNow from '../turnout/TurnoutNow.vue';
 import { isWide } from '../wide.ts';
-import { ACTIONS, LAPSED, MEANING, PART_NAMES, slipsWithin, W } from '../words.ts';
+import { ACTIONS, LAPSED, MEANING, PART_NAMES, slipsWithin, UNDECIDED, W } from '../words.ts';
 import ComingCards from './ComingCards.vue';
 import CoverPart from './CoverPart.vue';
 import { offersOf } from './offers.ts';
@@ -43,6 +43,7 @@ watch(() => poll, () => void result.again());
 
 const offers = computed(() => offersOf(poll, now.value));
 const meaning = computed(() => {
+  if (isUndecided(poll)) return UNDECIDED;
   if (poll.state === 'roll_published' && !rollHangs(poll, now.value) && !period(poll, 'roll')?.lacks_photos) return W.rollIsOver;
   return poll.extent && poll.state === 'announced' ? slipsWithin(extentSaid(poll.extent)) : MEANING[poll.state as Stop];
 });

@@ -7,8 +7,8 @@ import { say } from '../../base/lang.ts';
 import { day } from '../../base/figures.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import type { Poll } from '../poll.ts';
-import { period, reached, stopsOf, type Stop } from '../states.ts';
-import { STATES, W } from '../words.ts';
+import { isUndecided, period, reached, stopsOf, type Stop } from '../states.ts';
+import { ENDED, STATES, W } from '../words.ts';
 
 const { poll } = defineProps<{ poll: Poll }>();
 
@@ -40,7 +40,7 @@ const stops = computed(() =>
   <ol class="road">
     <li v-for="{ stop, at, how } in stops" :key="stop" :class="how" :aria-current="how === 'here' ? 'step' : undefined">
       <span class="dot"><AppIcon v-if="how === 'done'" :icon="Check" /></span>
-      <span class="name">{{ say(STATES[stop] as Said) }}<span class="unseen">, {{ say(W[how]) }}</span></span>
+      <span class="name">{{ say(stop === 'final' && isUndecided(poll) ? ENDED : (STATES[stop] as Said)) }}<span class="unseen">, {{ say(W[how]) }}</span></span>
       <span v-if="at" class="soft">{{ say(at) }}</span>
     </li>
   </ol>

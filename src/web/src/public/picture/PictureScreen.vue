@@ -20,6 +20,7 @@ const W = {
   notDrawn: said('这部手机画不出图片，请返回后截屏。', 'This phone cannot draw the picture. Go back and take a screenshot.'),
   notFinal: said('结果还在公示，尚未生效。', 'The result is not final yet.'),
   final: said('结果已经生效。', 'The result is final.'),
+  ended: said('公示期已满，表决结束。', 'The time to object is over.'),
   scan: said('扫码看全部数字', 'Scan the code for all figures'),
   elected: said('当选：', 'Elected: '),
 } satisfies Record<string, Said>;
@@ -37,7 +38,13 @@ function linesOf({ title, word, tone, elected }: ItemSummary): Line[] {
 const lines = computed((): [string, ...Line[]] => {
   if (!asked.value) return [''];
   const { headline, turnout, items } = asked.value;
-  return [say(headline), fullTitleOf(poll), say(turnout), say(reached(poll, 'final') ? W.final : W.notFinal), ...items.flatMap(linesOf)];
+  return [
+    say(headline),
+    fullTitleOf(poll),
+    say(turnout),
+    say(reached(poll, 'final') ? (poll.decided_nothing ? W.ended : W.final) : W.notFinal),
+    ...items.flatMap(linesOf),
+  ];
 });
 const picture = computed(() => pictureOf(lines.value, location.origin + location.pathname, say(W.scan)));
 const words = computed(() => lines.value.map((line) => (typeof line === 'string' ? line : `${line.name} ${line.value}`)).join(' '));

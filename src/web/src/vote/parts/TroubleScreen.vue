@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** What keeps the vote from going on: what happened, what it means, what to do. */
 import { computed, ref } from 'vue';
+import { dayNamed } from '../../base/figures.ts';
 import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
 import { titleOf } from '../../base/poll-title.ts';
@@ -52,7 +53,8 @@ async function retry(): Promise<void> {
   <div class="panel" :class="{ bad }">
     <div role="alert">
       <p v-if="more">{{ more }}</p>
-      <p v-if="opens > 0 && !isLapsed">{{ say(state.poll?.start_delayed ? W.wasDue : W.opensAt) }}<span class="time">{{ timeSaid(opens) }}</span></p>
+      <p v-if="opens > 0 && state.poll?.expected_start">{{ say(W.expectedOn) }}<span class="time">{{ say(dayNamed(state.poll.expected_start)) }}</span></p>
+      <p v-else-if="opens > 0 && !isLapsed">{{ say(state.poll?.start_delayed ? W.wasDue : W.opensAt) }}<span class="time">{{ timeSaid(opens) }}</span></p>
       <p v-if="denial && state.session?.counts">{{ say(state.session.counts.on_paper ? W.countsOnPaper : W.countsAlready) }}<span class="time">{{ timeSaid(Date.parse(state.session.counts.at)) }}</span></p>
       <p v-if="hasNoBallot"><b>{{ say(W.noBallot) }}</b></p>
       <p class="last">{{ say(words.what) }}</p>

@@ -1,0 +1,54 @@
+//! What follows when an election gives nobody a seat.
+
+use crate::assembly::course::Phase;
+use crate::flows::accounts::committee::PollPurpose;
+use crate::flows::governance::duties::OpenDuty;
+use crate::flows::upkeep::tasks::days::count_days;
+use crate::flows::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::flows::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template, Wording};
+use crate::flows::voting::polls::{self, Poll};
+use crate::flows::voting::repeat::{self, Repeat};
+use crate::flows::{Context, Result};
+
+/// For so many days after its end, a committee is led back to a failed election. Later, seats and nominations will have changed.
+const FOLLOW_UP_DAYS: i64 = 90;
+
+pub(super) const ELECT_AGAIN: Template = Template {
+    kind: TaskKind::Errand(Errand::ElectAgain),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["没有人当选：请重新选举", "Nobody is elected: hold the election again"],
+        hint: ["原来的事项和报名不用重填", "Its questions and nominations need not be entered again"],
+        button: ["去重新选举", "Begin again"],
+        screen: Screen::Poll(""),
+    },
+};
+
+pub(super) fn has_failed(poll: &Poll) -> bool {
+    poll.phase() >= Phase::Published && poll.has_elected_nobody()
+}
+
+/// The task to repeat an election. In an estate with a term it takes the place and the date of the duty to begin one.
+pub(super) fn find_repeat_task(ctx: &mut Context<'_>, poll: &Poll, duties: &[OpenDuty], has_term: bool) -> Result<Option<Task>> {
+    if !has_failed(poll) || repeat::find_repeat(ctx, poll)? != Repeat::Possible {
+        return Ok(None);
+    }
+    let task = ELECT_AGAIN.build().with_poll(poll);
+    if !has_term {
+        let words = [
+            "筹备组还能不能接着办、要不要延期，请先问街道。",
+            "First ask the street office whether the preparatory group can go on, or needs more time.",
+        ];
+        return Ok(Some(Task { details: vec![words.map(str::to_owned)], ..task }));
+    }
+    let (ended_on, today) = (polls::local_day(poll, poll.course.ends().unwrap_or(ctx.now))?, polls::local_day(poll, ctx.now)?);
+    let open_duty = duties.iter().find(|open_duty| stands_for(poll, open_duty));
+    Ok(open_duty.filter(|_| count_days(ended_on, today) <= FOLLOW_UP_DAYS).map(|duty| task.with_deadline(Some(&duty.due))))
+}
+
+/// Whether to repeat the poll would fulfil the duty.
+pub(super) fn stands_for(poll: &Poll, open_duty: &OpenDuty) -> bool {
+    PollPurpose::of_election(&poll.items).is_some_and(|purpose| purpose.fulfils(open_duty.duty))
+}
