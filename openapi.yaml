@@ -37851,6 +37851,9 @@ components:
           rehearsal:
             type: boolean
             description: Whether the poll belongs to a rehearsal. Its community then has no public page.
+          repeated_by:
+            type: string
+            description: The id of the later public poll that asks again what this one left undecided.
           restorations:
             type: array
             items:

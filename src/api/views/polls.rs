@@ -516,6 +516,9 @@ pub(in crate::api) struct PublicPoll {
     /// After a late notice: the day after its period, on which the chair can begin the voting.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
     expected_start: Option<String>,
+    /// The id of the later public poll that asks again what this one left undecided.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    repeated_by: Option<String>,
     /// Whether the roll has corrections that are currently public.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
@@ -615,6 +618,7 @@ impl PublicPoll {
             never_began: false,
             start_delayed: false,
             expected_start: None,
+            repeated_by: None,
             takes_requests: false,
             slip_by_sms: false,
             roll_corrected: false,
@@ -641,6 +645,10 @@ impl PublicPoll {
     pub(in crate::api) fn with_delay(self, poll: &polls::Poll, now: i64) -> Self {
         let expected_start = poll.find_expected_start(now).map(|day| day.to_string());
         Self { never_began: poll.has_lapsed(now), start_delayed: poll.is_start_delayed(now), expected_start, ..self }
+    }
+
+    pub(in crate::api) fn with_repeat(self, repeated_by: Option<String>) -> Self {
+        Self { repeated_by, ..self }
     }
 
     /// Sets whether the roll has public corrections.

@@ -194,8 +194,9 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
             || GAP.into(),
             |item| {
                 let reason = if item.scope == Scope::Vacancies { "有空缺，现在补选，" } else { "" };
+                let copied = if known.has_copied_nominations { "上一次的报名仍然有效，不用重报；不再参选的，请退出。" } else { "" };
                 format!(
-                    "业主委员会委员{reason}{}。业主可以自荐，也可以由其他业主推荐并经本人同意。\n{CONDITIONS}{convener}据此审查。",
+                    "业主委员会委员{reason}{}。业主可以自荐，也可以由其他业主推荐并经本人同意。{copied}\n{CONDITIONS}{convener}据此审查。",
                     format_seats(item)
                 )
             },

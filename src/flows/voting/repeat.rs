@@ -53,6 +53,12 @@ pub(crate) fn find_repeat(ctx: &mut Context<'_>, poll: &Poll) -> Result<Repeat> 
     Ok(Repeat::Possible)
 }
 
+/// The id of the poll that asks again, once owners can see it.
+pub(crate) fn find_public_repeat(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<String>> {
+    let Repeat::Begun(id) = find_repeat(ctx, poll)? else { return Ok(None) };
+    Ok(poll::by_id(ctx.conn, &id)?.and_then(|row| row.public_since).map(|_| id))
+}
+
 fn to_new_item(item: &AgendaItem) -> NewItem {
     match item.clone() {
         AgendaItem::Committee(CommitteeItem { title, text, scope, seats, alternates, .. }) => {

@@ -92,7 +92,9 @@ pub(crate) fn review(ctx: &mut Context<'_>, poll: &Poll, options: ReviewOptions<
 
 /// Reports voters with no recorded delivery. Before the count this is an open task. After the count it is a warning for filing.
 fn find_delivery_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
-    if poll.phase() < Phase::Open {
+    // A delayed voting is begun by hand, and should not be before the slips are out.
+    let awaits_chair = poll.is_start_delayed(ctx.now) && store::voting::slip_delivery::has_slips(ctx.conn, &poll.row.id)?;
+    if poll.phase() < Phase::Open && !awaits_chair {
         return Ok(None);
     }
     let count = register::count_unreached_voters(ctx, poll, None)?;

@@ -8,6 +8,7 @@ use crate::governance::issues::{Raised, leak};
 use crate::governance::meetings::step;
 use crate::governance::terms::{current, day};
 use crate::stories;
+use crate::support::election::{Election, form};
 use crate::support::server::{PASSWORD, Person, Server};
 use crate::upkeep::retention::{wait_days, wait_for};
 use crate::voting::casting::world::{Open, alter};
@@ -234,6 +235,23 @@ fn a_duty_is_ticked_or_handed_on_to_its_draft_and_a_sale_reaches_the_roll(server
     assert!(!list_kinds(&read_list(&chair, &community)).contains(&"record_sale"));
 }
 
+fn a_chair_who_reviews_alone_is_led_to_invite_a_member(server: &Server) {
+    let election = Election::nominating(server);
+    let (chair, community) = (&election.chair, &election.community);
+    let nominee = election.nominates("101", &form());
+    election.does(chair, &nominee, "reviews", &json!({ "verdict": "accept" })).ok(200);
+    enter_resignation(server, chair, community, 0);
+    let read_task = || find_task(&read_list(chair, community), "nominations").clone();
+    assert_eq!(read_task()["urgency"], "optional");
+    for member in &election.members {
+        let path = format!("/api/v1/communities/{community}/staff/{}/roles/member", member.id);
+        chair.request("DELETE", &path).header("If-Match", "\"1\"").send().ok(204);
+    }
+    let task = read_task();
+    assert_eq!((&task["screen"], &task["button"]["zh"]), (&json!("term"), &json!("去邀请")));
+    assert_ne!(task["urgency"], "optional");
+}
+
 fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
     let mut poll = Announced::new(server);
     let community = poll.community.clone();
@@ -413,7 +431,9 @@ fn paper_ballots_are_asked_for_until_one_is_printed(server: &Server) {
     let (chair, community) = (&open.poll.chair, &open.poll.community);
     let tellers = [open.poll.appoints("teller"), open.poll.appoints("teller")];
     assert_eq!(list_kinds(&read_list(&tellers[0], community)), ["print_papers"]);
-    assert_eq!(find_task(&read_list(chair, community), "print_papers")["title"]["zh"], "请计票人印好纸质选票");
+    let of_chair = find_task(&read_list(chair, community), "print_papers").clone();
+    assert_eq!((&of_chair["mine"], &of_chair["roles"]), (&json!(false), &json!(["teller"])));
+    assert_ne!(of_chair["urgency"], "optional");
     tellers[0].post(&format!("{}/papers", open.poll.path), &json!({ "count": 1 })).ok(201);
     assert!([chair, &tellers[1]].iter().all(|person| !read_list(person, community).to_string().contains("print_papers")));
 }
@@ -551,6 +571,7 @@ stories!(
     missing_texts_and_undecided_flats_come_before_the_step,
     what_stops_a_vote_comes_first_here_and_in_the_overview,
     a_duty_is_ticked_or_handed_on_to_its_draft_and_a_sale_reaches_the_roll,
+    a_chair_who_reviews_alone_is_led_to_invite_a_member,
     a_vote_that_never_began_can_only_be_cancelled,
     homes_without_a_delivery_have_one_count_until_the_votes_are_counted
 );

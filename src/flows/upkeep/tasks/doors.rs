@@ -6,6 +6,7 @@ use crate::election::outcome::least_participation;
 use crate::election::weight::Weight;
 use crate::flows::upkeep::tasks::backlog_words::describe_backlog;
 use crate::flows::upkeep::tasks::backlogs::BacklogKind;
+use crate::flows::upkeep::tasks::days::count_days;
 use crate::flows::upkeep::tasks::poll_words as words;
 use crate::flows::upkeep::tasks::polls::{PollFacts, find_readiness_day, urge_during_voting};
 use crate::flows::upkeep::tasks::task::{Stakes, Task};
@@ -17,6 +18,9 @@ use crate::flows::voting::polls::{self, Poll};
 use crate::flows::voting::timeline::{self, PhaseProgress};
 use crate::flows::{Context, Result};
 use crate::store::voting::slip_delivery;
+
+/// So many days before the last one, a voting that lacks its two thirds is advised to be extended.
+const EXTENSION_LEAD_DAYS: i64 = 3;
 
 /// How many people and how much area are missing. `None` if nothing is.
 fn describe_shortfall(needed: Weight, took_part: Weight) -> Option<Text<String>> {
@@ -60,6 +64,10 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     {
         spare_count = usize::try_from(turnout.entitled.people.saturating_sub(required_turnout.people))?;
         tasks.push(words::REMIND_VOTERS.build().with_words([zh.as_str(), en.as_str()]).with_due(due));
+        let can_extend = poll.course.latest_end().is_some() && poll.course.extended().is_none();
+        if can_extend && due.is_some_and(|due| count_days(facts.today, due) <= EXTENSION_LEAD_DAYS) {
+            tasks.push(words::EXTEND_VOTING.build().with_due(due));
+        }
     }
     let count = match facts.counted.tasks.iter().find(|backlog| backlog.kind == BacklogKind::Deliveries) {
         Some(backlog) => usize::try_from(backlog.count)?,

@@ -38,6 +38,7 @@ pub(crate) enum Errand {
     NameTellers,
     PrintPapers,
     RemindVoters,
+    ExtendVoting,
     FinishCount,
     MakeFinal,
     UploadOfficers,

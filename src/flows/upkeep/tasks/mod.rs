@@ -195,8 +195,10 @@ fn adapt_to_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, task: Task,
 /// What is left for a supervisor once the estate has begun a poll on a petition.
 fn describe_answered_petition(open_duty: &OpenDuty, poll_title: &str) -> Task {
     let hint = [
-        format!("小区已经新建《{poll_title}》；核对它就是联名要求的，再标为已办"),
-        format!("The estate has begun “{poll_title}”. Check that the petition asks for this, then mark it as done"),
+        format!("小区已经新建《{poll_title}》；核对它就是联名要求的，投票开始以后再标为已办"),
+        format!(
+            "The estate has begun “{poll_title}”. Check that the petition asks for this, and mark it as done once the voting has begun"
+        ),
     ];
     Task { hint, ..describe_duty(open_duty, None) }
 }

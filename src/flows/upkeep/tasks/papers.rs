@@ -4,7 +4,7 @@ use crate::assembly::course::Phase;
 use crate::flows::accounts::roles::Role;
 use crate::flows::upkeep::tasks::poll_words as words;
 use crate::flows::upkeep::tasks::polls::{PollFacts, find_readiness_day, urge_during_voting};
-use crate::flows::upkeep::tasks::task::{Stakes, Task};
+use crate::flows::upkeep::tasks::task::Task;
 use crate::flows::voting::filing;
 use crate::flows::voting::polls::Poll;
 use crate::flows::{Context, Result, Right};
@@ -15,15 +15,13 @@ pub(super) fn find_paper_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     let (poll, access, id) = (facts.poll, &facts.counted.access, &facts.poll.row.id);
     let template = match poll.phase() {
         Phase::Announced | Phase::Open if access.is_appointed(ctx, id, &[Role::Teller])? => words::PRINT_PAPERS,
-        Phase::Announced | Phase::Open if access.has_right(Right::SeeTerm) => words::ASK_FOR_PAPERS,
+        Phase::Announced if access.has_right(Right::SeeTerm) => words::ASK_FOR_PAPERS,
+        // Owners may be waiting by now, so it is no suggestion any more.
+        Phase::Open if access.has_right(Right::SeeTerm) => words::PRINT_PAPERS,
         _ => return Ok(None),
     };
     let is_due = opening::is_prepared(ctx.conn, id)? && paper::count(ctx.conn, id)? == 0;
     let task = template.build();
-    // A suggestion stands among what is in no hurry, so it urges nobody.
-    if task.stakes == Stakes::Nothing && poll.phase() == Phase::Open {
-        return Ok(is_due.then_some(task));
-    }
     Ok(find_readiness_day(poll)?.filter(|_| is_due).map(|day| urge_during_voting(task.with_due(Some(day)), poll)))
 }
 

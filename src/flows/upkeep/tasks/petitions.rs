@@ -127,11 +127,19 @@ pub(super) fn explain_posting_day(poll: &Poll, history: &History, phase: Phase, 
 
 /// An announced voting that is delayed keeps its petition waiting, and cancelling it does not end that duty.
 pub(super) fn recall_limit(poll: &Poll, history: &History, now: Millis) -> Option<Text<String>> {
-    let words = [
-        "这是业主联名要求的表决，开始投票的期限是{}；即使取消，也必须重新发起。",
-        "A petition asks for this vote, to begin by {}. If it is cancelled, it has to be begun again.",
-    ];
-    history.petition_limit.filter(|_| poll.is_start_delayed(now)).map(|limit| days::fill_day(words, limit, history.today))
+    let limit = history.petition_limit.filter(|_| poll.is_start_delayed(now))?;
+    let words = if poll.find_expected_start(now).is_some_and(|day| limit < day) {
+        [
+            "等公告期满会晚于联名的期限（{}），业主看得到晚了几天；建议仍然等。",
+            "To wait for the notice misses the petition's limit ({}), and owners will see that. It is still better to wait.",
+        ]
+    } else {
+        [
+            "这是业主联名要求的表决，开始投票的期限是{}；即使取消，也必须重新发起。",
+            "A petition asks for this vote, to begin by {}. If it is cancelled, it has to be begun again.",
+        ]
+    };
+    Some(days::fill_day(words, limit, history.today))
 }
 
 /// The committee's first move on a petition that no poll answers yet. A supervisor has the duty itself, with the legal date.

@@ -287,7 +287,7 @@ pub(super) const NAME_TELLERS: Template = Template {
     roles: CHAIR,
     stakes: Stakes::High,
     wording: Wording {
-        title: ["还要两位计票人：请选好", "Choose two tellers"],
+        title: ["为这次表决选两位计票人", "Choose two tellers for this vote"],
         hint: ["他们清点纸质选票，和保管钥匙的受托人不是一回事", "They count the paper ballots; the key is with the trustees"],
         button: ["去选计票人", "Choose the tellers"],
         screen: Screen::Poll("staff"),
@@ -331,6 +331,19 @@ pub(super) const REMIND_VOTERS: Template = Template {
         hint: ["到截止时不够三分之二，就不能形成有效决定", "Without two thirds at the end, nothing is decided"],
         button: ["安排上门", "Arrange visits"],
         screen: Screen::Poll("deliveries"),
+    },
+};
+
+pub(super) const EXTEND_VOTING: Template = Template {
+    kind: TaskKind::Errand(Errand::ExtendVoting),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["来不及的话，请延长投票", "If time is short, extend the voting"],
+        hint: ["只能延长一次，要在截止以前办", "It can be extended once, and only before its end"],
+        button: ["去延长", "Extend"],
+        screen: Screen::Poll("turnout"),
     },
 };
 

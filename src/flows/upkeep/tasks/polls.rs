@@ -11,7 +11,7 @@ use crate::election::language::Text;
 use crate::election::outcome::Subject;
 use crate::election::package::AgendaItem;
 use crate::election::rules::Ruled;
-use crate::flows::accounts::committee::PollPurpose;
+use crate::flows::accounts::committee::{self, PollPurpose};
 use crate::flows::accounts::roles::Role;
 use crate::flows::base::law;
 use crate::flows::governance::duties::{self, OpenDuty};
@@ -28,7 +28,7 @@ use crate::flows::voting::polls::{self, Poll};
 use crate::flows::voting::{nominations, review};
 use crate::flows::{Context, Error, Result, Right};
 use crate::store::Millis;
-use crate::store::accounts::community;
+use crate::store::accounts::{community, membership};
 use crate::store::governance::duty_tick::DutyHolder;
 
 /// The count's task comes first, but ends the time for these records.
@@ -80,6 +80,11 @@ pub(super) struct PollFacts<'f> {
 impl PollFacts<'_> {
     pub(super) fn has_backlog(&self, kind: BacklogKind) -> bool {
         self.counted.tasks.iter().any(|backlog| backlog.kind == kind)
+    }
+
+    /// Whether the announced last day for nominations has not passed.
+    pub(super) fn is_nomination_running(&self) -> bool {
+        self.history.as_ref().and_then(|history| history.nomination_until).is_some_and(|day| self.today <= day)
     }
 
     /// Whether the chair's next step has to wait for a notice or for an answer.
@@ -235,11 +240,35 @@ fn describe_reviews(ctx: &mut Context<'_>, facts: &PollFacts<'_>, waiting: i64) 
     if left > 0 {
         return Ok(describe_backlog(BacklogKind::Nominations, left));
     }
-    Ok(describe_backlog(BacklogKind::Nominations, waiting).map(|task| Task {
-        title: [format!("{waiting} 份报名等同事审查"), format!("Nominations that wait for a colleague: {waiting}")],
+    let Some(task) = describe_backlog(BacklogKind::Nominations, waiting) else { return Ok(None) };
+    let title = [format!("{waiting} 份报名等同事审查"), format!("Nominations that wait for a colleague: {waiting}")];
+    let community = facts.poll.row.community_id.as_str();
+    let reviewer_count = membership::count(ctx.conn, community, Role::Chair)?.saturating_add(membership::count(
+        ctx.conn,
+        community,
+        Role::Member,
+    )?);
+    // An estate without a committee has a task of its own for that.
+    if reviewer_count < 2 && committee::find_current(ctx, community)?.is_some() {
+        return Ok(Some(Task {
+            title,
+            hint: [
+                "要两个人审查，现在只有您一个账号；请邀请一位不参选的委员加入",
+                "It takes two, and yours is the only account. Invite a member who does not stand",
+            ]
+            .map(str::to_owned),
+            button: ["去邀请", "Invite"],
+            screen: "term".to_owned(),
+            is_screen_of_poll: false,
+            ..task
+        }));
+    }
+    // After the deadline, the list of candidates waits for this.
+    Ok(Some(Task {
+        title,
         hint: ["现在要另一位同事登录来办，请提醒他", "It is a colleague's turn; please remind one"].map(str::to_owned),
         button: ["看报名情况", "See the nominations"],
-        stakes: Stakes::Nothing,
+        stakes: if facts.is_nomination_running() { Stakes::Nothing } else { task.stakes },
         ..task
     }))
 }
@@ -262,8 +291,9 @@ pub(super) fn find_eve_of_voting(poll: &Poll) -> Result<Option<Date>> {
 
 /// The day for what the voting needs from its start, but can still get while it runs.
 pub(super) fn find_readiness_day(poll: &Poll) -> Result<Option<Date>> {
-    if poll.phase() == Phase::Announced {
-        return find_eve_of_voting(poll);
+    if let Some(meeting) = poll.course.announced().filter(|_| poll.phase() == Phase::Announced) {
+        // After a late notice, they are not needed before the start that the owners were told.
+        return poll.find_expected_start(meeting.at).map_or_else(|| find_eve_of_voting(poll), |day| Ok(day.yesterday().ok()));
     }
     poll.course.ends().map(|end| find_last_day(poll, end)).transpose()
 }

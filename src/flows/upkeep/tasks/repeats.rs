@@ -38,8 +38,8 @@ pub(super) fn find_repeat_task(ctx: &mut Context<'_>, poll: &Poll, duties: &[Ope
     let task = ELECT_AGAIN.build().with_poll(poll);
     if !has_term {
         let words = [
-            "筹备组还能不能接着办、要不要延期，请先问街道。",
-            "First ask the street office whether the preparatory group can go on, or needs more time.",
+            "筹备组还能不能接着办、要不要延期，筹备组和街道要先商量。",
+            "The preparatory group and the street office should first agree whether the group goes on, and for how long.",
         ];
         return Ok(Some(Task { details: vec![words.map(str::to_owned)], ..task }));
     }

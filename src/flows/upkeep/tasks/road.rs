@@ -102,13 +102,19 @@ fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Resul
 }
 
 fn find_nomination_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
-    let is_running = facts.history.as_ref().and_then(|history| history.nomination_until).is_some_and(|day| facts.today <= day);
-    if is_running || facts.is_step_held() || facts.has_backlog(BacklogKind::Nominations) {
+    if facts.is_nomination_running() || facts.is_step_held() || facts.has_backlog(BacklogKind::Nominations) {
         return Ok(None);
     }
     let (candidates, _) = nominations::preview_candidates(ctx, facts.poll)?;
-    let template = if candidates.is_empty() { words::FIND_CANDIDATES } else { words::PUBLISH_CANDIDATES };
-    Ok(Some(template.build()))
+    let mut task = if candidates.is_empty() { words::FIND_CANDIDATES } else { words::PUBLISH_CANDIDATES }.build();
+    if nominations::has_copied_nominations(ctx, facts.poll)? {
+        let words = [
+            "有的报名是从上一次带过来的，请先问问他们是不是还参选。",
+            "Some nominations were taken over. First ask whether they still stand.",
+        ];
+        task.details.push(words.map(str::to_owned));
+    }
+    Ok(Some(task))
 }
 
 /// The next of the preparations for the voting, given what is missing.
@@ -145,16 +151,10 @@ pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Milli
 }
 
 /// The decision about a late notice is a task only once everything is locked, but has to be known before.
+/// `None` once its period is over, because it then delays nothing any more.
 pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Text<String>>> {
-    let Some(late) = poll.find_late_notice(now) else { return Ok(None) };
+    let Some(late) = poll.find_late_notice(now).filter(|late| !late.is_over) else { return Ok(None) };
     let (today, rules) = (polls::local_day(poll, now)?, poll.rules.rules());
-    if late.is_over {
-        let words = [
-            "会议公告没有按时贴好，投票不会自动开始。公告期现在已经满了，全部锁定以后就可以手动开始。",
-            "The notice was late, so the voting will not begin by itself. Its period is over now: begin it once all is locked.",
-        ];
-        return Ok(Some(words.map(str::to_owned)));
-    }
     if let Some(day) = poll.find_expected_start(now) {
         let words = ["公告贴晚了，投票要等到{}，由您手动开始。", "The notice was late, so you begin the voting by hand, on {}."];
         return Ok(Some(days::fill_day(words, day, today)));

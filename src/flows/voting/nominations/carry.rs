@@ -35,6 +35,12 @@ pub(crate) fn copy_active_nominations(ctx: &mut Context<'_>, source: &Poll, targ
     Ok(count)
 }
 
+/// Whether the poll has taken over nominations that still stand. A copy keeps the time of the original.
+pub(crate) fn has_copied_nominations(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let is_copy = |row: &Row| row.created_at < poll.row.created_at && row.standing != NominationStatus::Withdrawn;
+    Ok(poll.revote_of.is_none() && nomination::all(ctx.conn, &poll.row.id)?.iter().any(is_copy))
+}
+
 fn copy_nomination(
     ctx: &mut Context<'_>,
     stored: StoredNomination,
@@ -53,7 +59,6 @@ fn copy_nomination(
         version: 1,
         number: Serial::random(ctx.rng).to_string(),
         content: Some(seal_content(ctx, &copy_id, &content)?),
-        created_at: ctx.now,
         id: copy_id,
         ..stored.row
     };

@@ -16,7 +16,7 @@ mod own;
 mod publish;
 mod review;
 
-pub(crate) use carry::{copy_active_nominations, copy_tied_candidates};
+pub(crate) use carry::{copy_active_nominations, copy_tied_candidates, has_copied_nominations};
 pub(crate) use entry::{
     PaperNomination, check_unchanged, record_id_check, record_nomination, record_paper_withdrawal, replace_photo,
 };

@@ -8,7 +8,7 @@ use crate::flows::Result;
 use crate::flows::accounts::communities;
 use crate::flows::accounts::roles::Role;
 use crate::flows::voting::notices::{CommunityAccess, Context, Poll, page};
-use crate::flows::voting::{counting, polls};
+use crate::flows::voting::{counting, nominations, polls};
 use crate::store::accounts::membership;
 use crate::store::voting::poll_step::StepAction;
 use crate::store::voting::{poll, poll_staff, poll_step};
@@ -25,6 +25,7 @@ pub(super) fn collect_prefill(ctx: &mut Context<'_>, access: &CommunityAccess, p
         prefill = Known { name, phone, place, boxes, ..prefill };
     }
     match kind {
+        Kind::CallForCandidates => prefill.has_copied_nominations = nominations::has_copied_nominations(ctx, poll)?,
         Kind::GroupFormed => {
             prefill.formed = communities::get(ctx, access)?.group_formed_on.and_then(|day| day.parse().ok());
             let staff = membership::page(ctx.conn, access.community(), ("", ""), MAX_ROWS)?;

@@ -14705,6 +14705,8 @@ export interface components {
             record_public_until?: string;
             /** @description Whether the poll belongs to a rehearsal. Its community then has no public page. */
             rehearsal?: boolean;
+            /** @description The id of the later public poll that asks again what this one left undecided. */
+            repeated_by?: string;
             /**
              * @description Lists every time the log was restored from a backup or a standby, even if no loss is known. Anyone who voted after `since`
              *     should check their ballot.

@@ -1,13 +1,14 @@
 <script setup lang="ts">
-/** The person who helps voters: telephone and place. Empty if the preparatory group has published none. */
+/** The person who helps voters: telephone and place. Empty if the preparatory group has published none, and once the result is final: it may have handed over by then. */
 import { computed } from 'vue';
 import type { components } from '../api/types.ts';
 import { said } from '../audit/said.ts';
 import { lang, say } from './lang.ts';
 
-const { contact } = defineProps<{ contact: components['schemas']['PollContact'] | undefined }>();
-const dialled = computed(() => contact?.phone.replace(/[^+\d]/g, ''));
-const boxes = computed(() => contact?.boxes?.join(lang.value === 'zh' ? '、' : ', ') ?? '');
+const { poll } = defineProps<{ poll: { readonly state: string; readonly contact?: components['schemas']['PollContact'] | undefined } | undefined }>();
+const contact = computed(() => (poll?.state === 'final' || poll?.state === 'filed' ? undefined : poll?.contact));
+const dialled = computed(() => contact.value?.phone.replace(/[^+\d]/g, ''));
+const boxes = computed(() => (poll?.state === 'cancelled' ? '' : contact.value?.boxes?.join(lang.value === 'zh' ? '、' : ', ')));
 const W = {
   helper: said('找谁帮忙：', 'Who helps: '),
   call: said('打电话', 'Call'),

@@ -78,9 +78,13 @@ export function describeDue({ kind, answering_poll: poll }: Petition, day: strin
 /** Says how the answer stands to the petition's day, if there is anything to say. */
 export function describeLateness({ voting_day: votingDay, days_late: days, answering_poll: poll }: Petition): Said | undefined {
   const late = days === 1 ? said('1 天', '1 day') : days && said(`${days} 天`, `${days} days`);
-  // Without a poll, `describeDue` has said whom owners can turn to.
-  const remedy = poll ? said('业主可以找街道。', ' Owners can turn to the subdistrict office.') : said('', '');
-  if (!votingDay) return late ? said(`这个日子已经过了 ${late.zh}。${remedy.zh}`, `That day passed ${late.en} ago.${remedy.en}`) : undefined;
+  // A delayed poll is known to be late before the day has come. Without a poll, `describeDue` has said whom owners can turn to.
+  if (!votingDay && poll && late)
+    return said(
+      `投票还没有开始，预计至少晚 ${late.zh}。业主可以找街道。`,
+      `The voting has not begun; expect it at least ${late.en} late. Owners can turn to the subdistrict office.`,
+    );
+  if (!votingDay) return late ? said(`这个日子已经过了 ${late.zh}。`, `That day passed ${late.en} ago.`) : undefined;
   const { zh, en } = dayNamed(votingDay);
   return late
     ? said(`投票定在 ${zh}开始，晚了 ${late.zh}。`, `It was announced for ${en}, ${late.en} late.`)

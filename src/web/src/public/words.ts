@@ -28,8 +28,9 @@ export const W = {
   cancelled: said('这次表决已经取消', 'This vote was cancelled'),
   reason: said('原因：', 'Reason: '),
   allBeijing: said('本页的时间都是北京时间。', 'All times on this page are Beijing time.'),
+  mayBeRepeated: said('要不要重新表决，请留意新的公告。重新表决要用新的投票通知单。', 'Watch for a notice of a new vote. It would have new slips.'),
   original: said('事项和公告的内容是中文原文。', 'What the staff and the owners wrote is shown in the Chinese original.'),
-  help: said('不会用手机？请找您的楼栋长，或居委会工作人员，纸质选票一样有效。', 'Not at ease with a phone? Ask the chief of your building or the residents\' committee. A paper ballot counts just the same.'),
+  help: said('不会用手机？可以向工作人员要纸质选票，一样有效。', 'Not at ease with a phone? Ask the staff for a paper ballot. It counts just the same.'),
 } satisfies Record<string, Said>;
 
 export const STATES: Readonly<Record<string, Said>> = {
@@ -60,7 +61,7 @@ export const MEANING: Readonly<Record<Stop, Said>> = {
   counted: said('票已经数完，结果即将公布。', 'The ballots are counted; the result is about to be published.'),
   published: said('结果已经公布。有不同意见，公示期内可以提出。', 'The result is published. Whoever objects can say so while it hangs out.'),
   final: said('公示期已过，结果已经生效。', 'The time to object is over, and the result is final.'),
-  filed: said('结果已经报街道和主管部门备案。', 'The result is filed with the subdistrict and the authority.'),
+  filed: said('结果已经备案。', 'The result is filed.'),
 };
 
 /** In place of `STATES.final`, for a poll that decided nothing. */

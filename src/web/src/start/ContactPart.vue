@@ -13,7 +13,7 @@ const asked = ask(() => fetchJson(`polls/${poll}`));
 
 <template>
   <AskedPart v-slot="{ value }" :asked="asked">
-    <HelperPart v-if="value.contact" :contact="value.contact" />
+    <HelperPart v-if="value.contact" :poll="value" />
     <p v-else>{{ say(T.noContact) }}</p>
   </AskedPart>
 </template>

@@ -37,7 +37,7 @@ const opened = reactive(new Set<string>());
               <span class="tag good">{{ say(STATES[poll.state] ?? T.polls) }}</span>
               <AppIcon :icon="ChevronRight" class="soft" />
             </a>
-            <details @toggle="opened.add(poll.id)">
+            <details v-if="poll.state !== 'final' && poll.state !== 'filed'" @toggle="opened.add(poll.id)">
               <summary>{{ say(T.contact) }}</summary>
               <ContactPart v-if="opened.has(poll.id)" :poll="poll.id" />
             </details>

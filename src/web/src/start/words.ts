@@ -36,10 +36,7 @@ export const T = {
   hasSms: said('通知单是短信发来的', 'My slip came by SMS'),
   sent: said('输入短信里的编号', 'Enter its number'),
   noSlip: said('没有通知单，或想用纸质选票', 'No slip, or prefer paper?'),
-  lost: said(
-    '在本页找到您的小区，点进去申请；也可以找楼栋长或居委会。',
-    "Open your estate's vote on this page and request one, or ask your building representative.",
-  ),
+  lost: said('在本页找到您的小区，点进去申请；也可以打那里写的电话。', "Open your estate's vote on this page and request one, or call the number there."),
   doors: said('上门送通知单、问意见：我的楼栋', 'Canvassers: deliver slips and take surveys'),
   trustee: said('计票受托人：请打开发给您的链接', 'Trustees: open the link you were given'),
   tour: said('三步走完一次表决', 'A whole vote in three steps'),

@@ -100,7 +100,7 @@ export const W = {
   wasDue: said('开始时间待定。原定的时间：', 'The start is not fixed. It was to be: '),
   opensAt: said('投票开始的时间：', 'The voting begins: '),
   countsAlready: said('这一户已经有一张选票计入：', 'A ballot of this voter counts already: '),
-  countsOnPaper: said('这一户已经用纸质选票投过：', 'This voter has voted on paper already: '),
+  countsOnPaper: said('这一户已经用纸质选票投过。计票人记下的收票时间：', 'This voter has voted on paper. A teller recorded it at: '),
   noBallot: said('到现在，没有收到您家的选票。', 'No ballot of your household has come.'),
   noBallotHint: said(
     '交了纸质选票的，计票人登记以后才显示。用手机投过的，请带着回执找工作人员。',

@@ -175,7 +175,7 @@ it('a registrar without a network makes the credentials, and the chair fixes the
   await voting.noticeHangs('meeting');
 
   await goTo(page, '今天');
-  await page.locator('.task-card').getByText('还要两位计票人').waitFor();
+  await page.locator('.task-card').getByText('为这次表决选两位计票人').waitFor();
   await shoot(page, 'desk-no-tellers');
   await page.locator('.task-card').getByRole('link', { name: '去选计票人' }).click();
   await page.waitForURL(/\/staff$/);

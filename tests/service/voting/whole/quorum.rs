@@ -8,6 +8,7 @@ use super::votes::{Choice, Voting};
 use super::weight;
 use crate::stories;
 use crate::support::server::{Server, program};
+use crate::upkeep::tasks::{list_kinds, read_list};
 use crate::voting::casting::world::{Open, roll};
 use crate::voting::opening::{Announced, later};
 
@@ -52,11 +53,16 @@ fn counted(server: &Server, before: [usize; 2], device: usize, paper: usize) -> 
     comes(server, &mut voting, &mut desk, end - 3600);
     let turnout = server.get(&voting.open.path("turnout")).ok(200);
     assert_eq!(people_in(&turnout), [&json!(2), &json!(6)], "{turnout}");
+    let is_advised = |voting: &Voting<'_>| {
+        list_kinds(&read_list(&voting.open.poll.chair, &voting.open.poll.community)).contains(&"extend_voting")
+    };
+    assert!(is_advised(&voting));
     let until = jiff::Timestamp::from_second(end + 5 * DAY).unwrap().to_string();
     // Not beyond what the opening says, and not to an earlier hour.
     voting.extends(&jiff::Timestamp::from_second(end + 40 * DAY).unwrap().to_string()).problem(422, "extension_too_long");
     voting.extends(&jiff::Timestamp::from_second(end - 60).unwrap().to_string()).problem(422, "extension_too_long");
     voting.extends(&until).ok(200);
+    assert!(!is_advised(&voting));
 
     // The first end passes, and nothing closes.
     comes(server, &mut voting, &mut desk, end + 3600);

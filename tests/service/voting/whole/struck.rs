@@ -11,6 +11,7 @@ use crate::stories;
 use crate::support::server::{Answer, Person, Server};
 use crate::upkeep::tasks::{find_task, list_kinds, read_list};
 use crate::voting::casting::world::Open;
+use crate::voting::notices::begun;
 
 /// The chair strikes the candidate at a place of the ballot off.
 fn strikes(chair: &Person<'_>, poll: &str, place: usize, body: &Value) -> Answer {
@@ -100,10 +101,24 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
     assert!(again["title"].as_str().unwrap().ends_with("（第2次）"), "{again}");
     assert_eq!(again["items"][0]["type"], "committee");
     assert_ne!(chair.get(&format!("{new_path}/nominations")).ok(200)["items"], json!([]));
+    // Owners are led to it once it is public.
+    assert_eq!(server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["repeated_by"], Value::Null);
+    let take_step = |step: &str, body: Value| {
+        chair
+            .request("POST", &format!("{new_path}/{step}"))
+            .header("If-Match", &chair.get(new_path).etag())
+            .json(&body)
+            .send()
+            .ok(200)
+    };
+    take_step("publish-roll", json!({ "roll_version": chair.get(&format!("{new_path}/road")).ok(200)["next"]["roll_version"] }));
+    assert_eq!(server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["repeated_by"], again["id"]);
+    take_step("open-nomination", json!({ "override_reason": "街道同意" }));
+    let (_, call) = begun(chair, new_path, &json!({ "kind": "call_for_candidates" }));
+    assert!(call.to_string().contains("上一次的报名仍然有效"), "{call}");
     assert!(!is_asked() && !read_first_row(server, &office).to_string().contains("elect_again"));
     // To cancel the new poll does not end the matter.
-    let cancel = chair.request("POST", &format!("{new_path}/cancel")).header("If-Match", &made.etag());
-    cancel.json(&json!({ "reason": "建错了" })).send().ok(200);
+    take_step("cancel", json!({ "reason": "建错了" }));
     assert!(is_asked());
 }
 

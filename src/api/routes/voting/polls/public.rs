@@ -16,7 +16,7 @@ use crate::election::roll::Change;
 use crate::flows::upkeep::retention;
 use crate::flows::voting::casting::requests;
 use crate::flows::voting::opening::voters;
-use crate::flows::voting::{log, polls};
+use crate::flows::voting::{log, polls, repeat};
 use crate::store::voting::poll;
 
 /// An entry in the list of public polls across all communities.
@@ -92,7 +92,7 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
             PublicPoll::new(&poll, &community, &losses, lost_receipt_count, record_access).with_restorations(&restorations);
         let view = view.with_nomination_end(polls::find_nomination_end(ctx, &poll)?);
         let view = view.with_offer(requests::find_offer(ctx, &poll)?);
-        let view = view.with_delay(&poll, ctx.now);
+        let view = view.with_delay(&poll, ctx.now).with_repeat(repeat::find_public_repeat(ctx, &poll)?);
         let view = view.with_roll_corrected(polls::has_public_corrections(ctx, &poll)?);
         let view = view.with_changed_phones(voters::count_changed_phones(ctx, &poll.row.id)?);
         Ok(reply::with_one_minute_cache(reply::json(200, &view)?))

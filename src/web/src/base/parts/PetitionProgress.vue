@@ -77,13 +77,10 @@ const lateness = computed(() => describeLateness(petition));
       <span class="grow">{{ say(name) }} <b>{{ say(formatPart(part)) }}</b> <span class="soft">{{ shortPercent(part, whole) }}</span></span>
       <b class="keep" :class="needed === undefined ? 'soft' : part < needed ? 'is-warn' : 'is-good'">{{ say(shortfall) }}</b>
     </p>
-    <ShareMeter
-      :part="part"
-      :whole="needed === undefined ? whole : Math.min(whole, 1.25 * Math.max(needed, part))"
-      :needed="needed"
-      :pale="needed === undefined"
-    />
-    <p v-if="needed !== undefined" class="threshold small soft">{{ say(isBinding(petition.threshold) ? T.needed : T.suggested) }} {{ say(format(needed)) }}</p>
+    <ShareMeter :part="part" :whole="needed === undefined || part > needed ? whole : 1.25 * needed" :needed="needed" :pale="needed === undefined" />
+    <p v-if="needed !== undefined" class="small soft" :class="{ threshold: part <= needed }"
+      >{{ say(isBinding(petition.threshold) ? T.needed : T.suggested) }} {{ say(format(needed)) }}</p
+    >
   </div>
   <p v-if="areaVerdict" class="small"><b>{{ say(areaVerdict) }}</b> {{ say(T.areaWithheld) }}</p>
   <p class="small">{{ say(thresholdText) }}<br /><span class="soft" lang="zh-CN">{{ petition.threshold.citation.source }}</span></p>

@@ -100,7 +100,7 @@ async function askAgain(): Promise<void> {
       </ol>
     </template>
     <p v-if="shown[0]?.request.due" class="small soft">{{ say(W.lookAgain) }}</p>
-    <HelperPart :contact="poll.contact" />
+    <HelperPart :poll="poll" />
     <button v-if="poll.takes_requests" type="button" class="button" @click="askAgain">{{ say(W.askAgain) }}</button>
     <div class="foot">
       <a class="button main" :href="`/e/${poll.community}#/`">{{ say(W.toEstate) }}</a>
@@ -108,7 +108,7 @@ async function askAgain(): Promise<void> {
   </template>
   <template v-else-if="!poll.takes_requests">
     <p class="panel warn">{{ say(poll.state === 'announced' && !poll.never_began ? W.tooEarly : W.tooLate) }}</p>
-    <HelperPart :contact="poll.contact" />
+    <HelperPart :poll="poll" />
   </template>
   <form v-else-if="!kept.waiting" ref="form" class="task" @submit.prevent="submit">
     <slot />
@@ -135,7 +135,7 @@ async function askAgain(): Promise<void> {
     </template>
     <FormProblem :problem="lacksBuilding ? undefined : problem" />
     <PrivacyNote />
-    <HelperPart :contact="poll.contact" />
+    <HelperPart :poll="poll" />
     <div class="foot">
       <button type="submit" class="button main" :disabled="sending">{{ say(W.send) }}</button>
     </div>

@@ -57,6 +57,7 @@ const asked = ask(async () => {
     verdict: judgeFiling(own.state, filing, due, own.decided_nothing),
     ready: papers.filter(({ files }) => files > 0).length,
     counted: isCounted(own.state),
+    isClosed: own.state === 'filed' || own.state === 'cancelled',
     // The list of the elected has its row.
     warnings: filing.warnings.filter(({ key }) => key !== 'officers_missing'),
   };
@@ -90,7 +91,7 @@ async function showMinutes(): Promise<void> {
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
-  <AskedPart v-slot="{ value: { own, filing, papers, due, law, verdict, ready, counted, warnings } }" :asked="asked">
+  <AskedPart v-slot="{ value: { own, filing, papers, due, law, verdict, ready, counted, isClosed, warnings } }" :asked="asked">
     <PageActions v-if="counted">
       <button type="button" class="button" :class="{ main: verdict.next === 'download' }" :disabled="sending" @click="save"
         ><AppIcon :icon="Download" />{{ say(T.download) }}</button
@@ -104,7 +105,7 @@ async function showMinutes(): Promise<void> {
       <span class="tile solid minor"><AppIcon :icon="FolderCheck" /></span>
       <div class="grow" role="status">
         <h2>{{ say(verdict.heading) }}</h2>
-        <p>{{ say(verdict.advice) }} <b v-if="due && verdict.isDue">{{ say(describeDaysLeft(due, serviceNow())) }}</b></p>
+        <p>{{ say(acts || isClosed ? verdict.advice : T.keptByEstate) }} <b v-if="due && verdict.isDue">{{ say(describeDaysLeft(due, serviceNow())) }}</b></p>
       </div>
       <FinishPart v-if="verdict.next === 'finish'" :key="filing.warnings.length" v-bind="path" @done="refresh" />
       <div v-else-if="verdict.isDue" class="progress">
@@ -154,7 +155,13 @@ async function showMinutes(): Promise<void> {
           <SheetButton v-for="(name, sheet) in ATTACHED" :key="sheet" v-bind="path" :sheet="sheet" :name="say(name)" />
           <ShareButtons v-if="own.items.some(hasShares)" v-bind="path" />
         </FoldPart>
-        <FoldPart v-if="warnings.length > 0" :icon="TriangleAlert" :title="say(T.warnings(warnings.length))" :hint="say(T.warningsHint)">
+        <FoldPart
+          v-if="warnings.length > 0"
+          :icon="TriangleAlert"
+          :title="say(T.warnings(warnings.length))"
+          :hint="say(T.warningsHint)"
+          :open="verdict.next === 'download' || undefined"
+        >
           <ul class="lines">
             <li v-for="warning in warnings" :key="warning.en">
               {{ say(warning) }}

@@ -88,6 +88,7 @@ export const T = {
 
   filed: said('以往的表决', 'Past votes'),
   newPoll: said('新建表决', 'New vote'),
+  keptByEstate: said('这一页由小区的工作人员填写。街道的答复请直接告诉他们。', 'The estate’s staff keep this page. The office gives its answer to them.'),
   toProgress: said('看进度', 'See the progress'),
   toCancelled: said('查看或重新开始', 'See it, or begin again'),
   noneFiled: said(

@@ -25,7 +25,10 @@ const MAY_SHOW = said('从合计可能推算出个别住户的选择。', "The t
 const ADVICE = {
   before: said('请不要向业主保证“绝对保密”。', 'Do not promise owners complete secrecy.'),
   voting: said('请不要对外说哪一户用纸质选票、哪一户用手机。', 'Tell nobody whether a home voted on paper or by phone.'),
-  counted: said('不影响结果；请不要对外说哪一户是用什么方式投的。', 'The result stands. Tell nobody in which way a home voted.'),
+  counted: said(
+    '不影响结果；请不要去推算、议论哪一户选了什么，也不要说哪一户用的是纸票。',
+    'The result stands. Do not work out or discuss a home’s choice, nor tell who voted on paper.',
+  ),
 };
 
 function describe(secrecy: Answer<'/api/v1/communities/{community}/polls/{poll}/secrecy'>): Said[] {
@@ -38,7 +41,13 @@ function describe(secrecy: Answer<'/api/v1/communities/{community}/polls/{poll}/
     return [entitled.few ? SMALL_ESTATE : TOTALS_MAY_SHOW, ...(unique > 0 ? [areas] : [])];
   }
   const exposed = (secrecy.electronic.exposed ?? 0) + (secrecy.paper.exposed ?? 0);
-  if (exposed > 0) return [said(`至少 ${exposed} 人的某项选择可以从合计推算出来。`, `The totals reveal a choice of at least ${exposed} of the voters.`)];
+  if (exposed > 0)
+    return [
+      said(
+        `至少 ${exposed} 人的某项选择可以从合计推算出来（比如有一项大家选得都一样）。`,
+        `The totals reveal a choice of at least ${exposed} of the voters, as when all choose alike.`,
+      ),
+    ];
   return describeChannels(secrecy).length > 0 ? [MAY_SHOW] : [];
 }
 const sentences = computed((): Said[] => {

@@ -116,12 +116,10 @@ function addToTask({ kind, days_left: daysLeft }: Task, roles: readonly Role[]):
   const toDoors = roles.includes('canvasser') ? [TO_DOORS] : [];
   switch (kind) {
     case 'remind_voters':
-      return { lines: daysLeft !== undefined && daysLeft <= LAST_DAYS ? [NEXT.papersOut, NEXT.sealBoxes, NEXT.mayExtend] : [], ways: toDoors };
+      return { lines: daysLeft !== undefined && daysLeft <= LAST_DAYS ? [NEXT.papersOut, NEXT.sealBoxes] : [], ways: toDoors };
     case 'deliveries':
     case 'door_wishes':
       return { lines: [], ways: toDoors };
-    case 'name_trustees':
-      return { lines: [T.whoTrusteesAre], ways: [] };
     case 'envelopes':
       return { lines: [NEXT.emptyBoxesHow], ways: [{ name: NEXT.toOpening, path: 'count' }] };
     case 'finish_count':

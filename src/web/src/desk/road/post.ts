@@ -37,8 +37,8 @@ export function writePollPost(
   if (!news || hasLapsed(tasks, poll.id)) return undefined;
   const closes = closeOf(poll);
   const opens = poll.meeting ? moment(poll.meeting.opens).zh : '';
-  const later = expected ? `预计推迟到${dayNamed(expected).zh}` : '开始时间待定';
-  const start = isDelayed ? said(`原定 ${opens} 开始投票，${later}，请留意通知`, 'Voting is delayed') : said(`${opens} 开始投票`, 'Voting begins');
+  const later = expected ? said(`预计推迟到${dayNamed(expected).zh}`, 'expected later') : said('开始时间待定', 'not fixed');
+  const start = isDelayed ? said(`原定 ${opens} 开始投票，${later.zh}，请留意通知`, 'Voting is delayed') : said(`${opens} 开始投票`, 'Voting begins');
   const voting =
     (state === 'announced' || state === 'open') && poll.meeting && closes
       ? [...(state === 'announced' ? [start] : []), said(`${deadline(closes).zh} 截止`, 'Voting ends'), KEEP_SLIP]

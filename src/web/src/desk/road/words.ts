@@ -125,8 +125,8 @@ export const T = {
     'What is undecided can be asked again. Its texts are taken along, and all is published for its whole period again.',
   ),
   repeatBegun: said(
-    '新的表决已经建好。请核对内容；有候选人的，请问问他们是不是还参选。',
-    'The new vote is made. Check its texts, and ask any candidates whether they still stand.',
+    '新的表决已经建好。请核对内容；抄过来的报名换了新编号，请问问他们是不是还参选。',
+    'The new vote is made. Check its texts. Copied nominations have new numbers; ask whether they still stand.',
   ),
   toRepeat: said('去看重新发起的表决', 'To the new vote'),
   ended: said('结束', 'Ended'),
@@ -152,7 +152,7 @@ export const T = {
     'A cancelled vote cannot be resumed; a new one begins from the start. Any votes that were cast do not count.',
   ),
   cancelPetitionNote: said(
-    '这次表决是按业主的联名发起的。取消以后还要重新发起，联名的期限不会重算；业主在联名的页面上看得到取消了。',
+    '这次表决是按业主的联名发起的。取消以后还要重新发起，联名的期限不会重算；重新发起以前，业主在联名的页面上看得到取消了。',
     'This vote answers a petition, so it will have to be begun again. The petition’s limit stays, and its page tells the owners of the cancellation.',
   ),
   otherSteps: said('退回或取消', 'Go back or cancel'),
@@ -266,10 +266,6 @@ export const NEXT = {
   sealBoxes: said(
     '有票箱的，最晚到截止时，要由两人贴上封条、写上时间。',
     'By the end, two people have to seal each ballot box and write the time on the seal.',
-  ),
-  mayExtend: said(
-    '“全部锁定”时选了可以延长的，负责人可以在截止以前到“投票情况”延长一次。',
-    'If an extension was reserved, the chair can extend once under “Turnout”, before the end.',
   ),
   toTurnout: said('看投票情况', 'See the turnout'),
   counting: said('正在计票', 'The votes are being counted'),

@@ -140,6 +140,7 @@ const saveSpreadsheet = (): Promise<void> =>
         <template #default="{ rows }"><EstateTable :rows="rows" :with-street="office.kind === 'district'" /></template>
         <template #none><p class="empty">{{ say(summary.value?.estates ? T.noMatch : T.noEstate) }}</p></template>
       </MoreRows>
+      <p v-if="summary.value?.estates" class="small soft">{{ say(T.leftOut) }}</p>
     </section>
   </AskedPart>
 </template>

@@ -21,6 +21,10 @@ export const T = {
   findEstate: said('找小区', 'Find an estate'),
   searchButton: said('查找', 'Find'),
   noEstate: said('还没有小区。', 'There is no estate yet.'),
+  leftOut: said(
+    '总览不看公告贴没贴，也不看上门送达；这些事有没有逾期，要进小区看。',
+    'The overview leaves out notices and deliveries. Open an estate to see whether those are overdue.',
+  ),
   noMatch: said('没有符合的小区。', 'No estate fits.'),
   estate: said('小区', 'Estate'),
   owners: said('业主', 'Owners'),

@@ -62,6 +62,8 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
       <p>{{ say(W.reason) }}<span lang="zh-CN">{{ poll.cancelled }}</span></p>
     </section>
     <AskedPart v-else-if="reached(poll, 'published')" :asked="result">
+      <RoundLinks v-if="poll.repeated_by" :poll="poll" />
+      <p v-else-if="isUndecided(poll)" class="card">{{ say(W.mayBeRepeated) }}</p>
       <ResultCards v-if="result.value" :summary="result.value" />
     </AskedPart>
     <template v-else>
@@ -76,7 +78,7 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
         <CountNow :poll="poll" />
       </section>
     </template>
-    <RoundLinks v-if="poll.run_off || poll.follows" :poll="poll" />
+    <RoundLinks v-if="!poll.repeated_by && (poll.run_off || poll.follows)" :poll="poll" />
     <StruckNote v-if="!isCancelled" :struck="poll.struck" />
     <ChangedPhonesNote v-if="poll.changed_phones && !isCancelled" :voters="poll.changed_phones" />
     <OtherPolls :community="poll.community" :poll="poll.id" />
@@ -97,7 +99,7 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
       <p v-if="poll.text" class="text" lang="zh-CN">{{ poll.text }}</p>
       <p v-if="result.value">{{ say(meaning) }}</p>
     </FoldPart>
-    <HelperPart v-if="!reached(poll, 'final')" :contact="isCancelled && poll.contact ? { ...poll.contact, boxes: [] } : poll.contact" />
+    <HelperPart :poll="poll" />
     <p v-if="!isCancelled && !reached(poll, 'closed')" class="small soft">{{ say(W.help) }}</p>
   </div>
 

@@ -10,8 +10,11 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import OtherPolls from '../../base/parts/OtherPolls.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
+import RoundLinks from '../parts/RoundLinks.vue';
 import type { Poll } from '../poll.ts';
+import { isUndecided } from '../states.ts';
 import { newAnswers, toForm } from './answers.ts';
 import FormFields from './FormFields.vue';
 import OwnNomination from './OwnNomination.vue';
@@ -103,7 +106,12 @@ async function reload(): Promise<void> {
     <PhotoStep v-else-if="progress.needsPhoto && mayAct" :kept="{ number: own.number, secret }" @finished="finish" />
     <template v-else>
       <p v-if="isNew" class="note good" role="status"><AppIcon :icon="Check" /><b class="grow">{{ say(W.taken) }}</b></p>
-      <OwnNomination :own="own" :secret="secret" :may-act="mayAct" :reload="reload" @act="emit('act')" />
+      <OwnNomination :own="own" :secret="secret" :may-act="mayAct" :poll="poll" :reload="reload" @act="emit('act')" />
+      <template v-if="poll.state === 'cancelled' || poll.repeated_by || isUndecided(poll)">
+        <p class="panel">{{ say(W.carriedOver) }}</p>
+        <RoundLinks v-if="poll.repeated_by" :poll="poll" />
+        <OtherPolls v-else :community="poll.community" :poll="poll.id" />
+      </template>
       <button v-if="name && own.standing === 'withdrawn' && poll.state === 'nominating'" type="button" class="button" @click="standsAgain = true">{{
         say(W.again)
       }}</button>

@@ -11,17 +11,20 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
 import { isToldBySms } from '../../base/sms-promise.ts';
 import { dropSecondTap } from '../../vote/taps.ts';
+import type { Poll } from '../poll.ts';
+import { reached } from '../states.ts';
 import { newAnswers, toForm, type Answers } from './answers.ts';
 import FormFields from './FormFields.vue';
 import PhotoPart from './PhotoPart.vue';
 import { REASONS, STANDINGS, W } from './words.ts';
 
-const { own, secret, reload } = defineProps<{
+const { own, secret, poll, reload } = defineProps<{
   own: Schema<'OwnNomination'>;
   /** The nomination's secret, or its nominee's pass. */
   secret: string;
   /** False for an owner who is only remembered. */
   mayAct: boolean;
+  poll: Poll;
   reload: () => Promise<void>;
 }>();
 defineEmits<{ act: [] }>();
@@ -32,7 +35,9 @@ const { sending, problem, wrong, send } = useForm('form/');
 /** The form while it is being changed. */
 const answers = shallowRef<Answers>();
 const sure = ref(false);
-const open = computed(() => ['in_review', 'accepted', 'rejected'].includes(own.standing));
+const isEditable = computed(() => poll.state === 'nominating' || poll.state === 'candidates_published');
+/** A nomination can be withdrawn until the count. */
+const open = computed(() => reached(poll, 'nominating') && !reached(poll, 'counted') && ['in_review', 'accepted', 'rejected'].includes(own.standing));
 
 /** Also after a refusal: the version may be stale, or the pass may have ended. */
 const sendAndReload = (attempt: () => Promise<void>): Promise<void> =>
@@ -73,7 +78,7 @@ const withdraw = (): Promise<void> =>
 
   <button v-if="open && !mayAct" type="button" class="button" @click="$emit('act')">{{ say(W.manage) }}</button>
   <template v-else-if="open">
-    <section class="card" aria-labelledby="photo">
+    <section v-if="isEditable" class="card" aria-labelledby="photo">
       <h2 id="photo">{{ say(W.photo) }}</h2>
       <PhotoPart :kept="{ number: own.number, secret }" :is-there="Boolean(own.form?.photo)" @added="reload" />
     </section>
@@ -85,7 +90,7 @@ const withdraw = (): Promise<void> =>
         <PrivacyNote />
         <button type="submit" class="button main" :disabled="sending">{{ say(sending ? W.sending : W.change) }}</button>
       </form>
-      <button v-else type="button" class="button" @click="answers = newAnswers(own.form)">{{ say(W.edit) }}</button>
+      <button v-else-if="isEditable" type="button" class="button" @click="answers = newAnswers(own.form)">{{ say(W.edit) }}</button>
       <button v-if="!sure" type="button" class="quiet" @click="sure = true">{{ say(W.withdraw) }}</button>
       <button v-else type="button" class="button danger" :disabled="sending" @click="withdraw">{{ say(W.withdrawSure) }}</button>
     </section>

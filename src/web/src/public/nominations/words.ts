@@ -48,6 +48,10 @@ export const W = {
   reasons: said('没有通过的原因', 'Why it was not accepted'),
   stays: said('公告以后退出的，名字仍在选票上，公告栏会说明。', 'Whoever withdraws after the announcement stays on the ballot by name; the notice board says so.'),
   edit: said('修改报名表', 'Change the form'),
+  carriedOver: said(
+    '这是上一次表决的报名。重新选举时，它可能会带过去，换一个新的编号；要查看、修改或退出，请打开新的表决，点“报名当候选人”。',
+    'This nomination belongs to an earlier vote. A new election may take it over under a new number: open that vote to see, change or withdraw it.',
+  ),
   editNote: said('修改以后要重新审查；已经公示的，要重新公示满期。', 'A changed form is reviewed again; one that was published hangs out anew for its whole time.'),
   withdraw: said('退出报名', 'Withdraw'),
   withdrawSure: said('确定退出报名', 'Yes, withdraw'),

@@ -24,7 +24,7 @@ function kindOf({ kind, title }: Row): string {
 </script>
 
 <template>
-  <OneNotice v-if="more" :digest="more" />
+  <OneNotice v-if="more" :digest="more" :poll="poll" />
   <template v-else>
     <p class="small soft">{{ say(W.intro) }} {{ say(W.chinese) }}</p>
     <MoreRows :page="page">

@@ -10,11 +10,12 @@ import { findPart, listLines } from '../../base/notice.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import RelayedTag from '../../base/parts/RelayedTag.vue';
 import { linkTo } from '../place.ts';
-import { W, WINDOWS } from './words.ts';
+import type { Poll } from '../poll.ts';
+import { describeDelay, W, WINDOWS } from './words.ts';
 import CodeFold from '../parts/CodeFold.vue';
 import RelayNote from '../parts/RelayNote.vue';
 
-const { digest } = defineProps<{ digest: string }>();
+const { digest } = defineProps<{ digest: string; poll: Poll | undefined }>();
 const of = `notices/${encodeURIComponent(digest)}`;
 const asked = ask(async () => {
   const [notice, exact] = await Promise.all([json<Schema<'PublicNotice'>>(of), bytes(`${of}/frozen`)]);
@@ -29,6 +30,7 @@ const mentionsCode = ({ text }: { text: string }): boolean => /下方的二维�
     <p v-if="notice.corrected_by.length > 0" class="panel warn">
       {{ say(W.corrected) }} <a v-for="own in notice.corrected_by" :key="own" :href="linkTo('notices', own)">{{ say(W.correction) }}{{ ' ' }}</a>
     </p>
+    <p v-if="notice.kind === 'meeting' && poll?.start_delayed && !poll.never_began" class="panel warn">{{ say(describeDelay(poll.expected_start)) }}</p>
     <RelayNote v-if="notice.relayed_by" :by="notice.relayed_by" />
     <article class="card paper" lang="zh-CN">
       <h2>{{ findPart(notice.parts, 'title') }}</h2>

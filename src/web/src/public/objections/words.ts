@@ -3,8 +3,8 @@ import { said, type Said } from '../../audit/said.ts';
 
 export const W = {
   intro: said(
-    '对名册、公告、表决的内容或结果有不同意见，都可以在这里提。每一条都要答复，答复公开；您的全名、房号、联系方式不公开。',
-    'Whoever disagrees with the roll, a notice, what is voted on or the result can say so here. Each objection is answered in public; your full name, flat and contact are not shown.',
+    '对已经公布的内容有不同意见，可以在这里提。每一条都要答复，答复公开；您的全名、房号、联系方式不公开。',
+    'Whoever disagrees with what has been published can say so here. Each objection is answered in public; your full name, flat and contact are not shown.',
   ),
   new: said('我要提异议', 'Object'),
   over: said('异议期已过，不能再提。', 'The time to object is over.'),

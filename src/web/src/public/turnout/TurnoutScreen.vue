@@ -12,8 +12,8 @@ const LAW = said(
   'A vote is valid if owners of at least two thirds of the area, and at least two thirds of the owners by number, take part. Both are needed. Civil Code, article 278',
 );
 const HOW = said(
-  '几套房的同一业主算一个人，面积合计；一套房几个人共有，也算一个人。投同意、反对、弃权都算参加；不投不算。',
-  'An owner of several flats is one person with the summed area; several owners of one flat are one person. Yes, no and abstain all take part; whoever does not vote does not.',
+  '名册上认定是同一业主的几套房，算一个人，面积合计；一套房几个人共有，也算一个人。投同意、反对、弃权都算参加；不投不算。',
+  'Whoever the roll knows as the owner of several flats is one person with the summed area; several owners of one flat are one person. Yes, no and abstain all take part; whoever does not vote does not.',
 );
 const NEVER = said('这里只显示多少人投了票，不显示选了什么。', 'Only how many voted is shown here, not what they chose.');
 </script>

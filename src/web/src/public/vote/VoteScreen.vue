@@ -55,7 +55,7 @@ const kept = ask(() => loadKeptRequests(poll.id));
       ><AppIcon :icon="MessageSquareText" /><span class="grow">{{ say(W.bySms) }}</span><AppIcon :icon="ChevronRight" /></a
     >
   </section>
-  <HelperPart :contact="poll.contact" />
+  <HelperPart :poll="poll" />
   <FoldPart :title="say(W.secrecy)">
     <p>{{ say(TOTALS_MAY_SHOW) }}</p>
   </FoldPart>

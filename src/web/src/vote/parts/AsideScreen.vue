@@ -18,7 +18,7 @@ const own = computed(() => ASIDES[aside]);
   <TitleLine :key="aside">{{ say(own.title) }}</TitleLine>
   <p v-if="aside === 'paper'">{{ say(PAPER_MAY_SHOW) }}</p>
   <PaperRequest v-if="aside === 'paper'" />
-  <HelperPart v-if="aside === 'paper' || aside === 'help'" :contact="state.poll?.contact" />
+  <HelperPart v-if="aside === 'paper' || aside === 'help'" :poll="state.poll" />
   <p v-for="part in own.parts" :key="part.zh">{{ say(part) }}</p>
   <div class="foot"><button type="button" class="button main" @click="state.aside = undefined">{{ say(aside === 'checking' ? W.back : W.close) }}</button></div>
   <button v-if="aside === 'leaving'" type="button" class="button danger" @click="leave">{{ say(W.leaveNow) }}</button>

@@ -36,7 +36,7 @@ async function send(): Promise<void> {
   <template v-if="number !== undefined">
     <p class="panel" role="status">{{ say(T.sent) }} <strong>{{ number }}</strong></p>
     <p>{{ say(T.then) }}</p>
-    <HelperPart :contact="state.poll?.contact" />
+    <HelperPart :poll="state.poll" />
     <div class="foot"><button type="button" class="button main" @click="state.aside = undefined">{{ say(W.back) }}</button></div>
   </template>
   <form v-else novalidate @submit.prevent="send">

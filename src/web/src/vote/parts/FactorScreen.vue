@@ -132,7 +132,7 @@ tick();
       <p class="soft small">{{ say(W.goesOn) }}</p>
     </div>
     <p class="soft">{{ say(W.witnessNot) }}</p>
-    <HelperPart :contact="state.poll?.contact" />
+    <HelperPart :poll="state.poll" />
   </template>
 
   <OtherWays v-if="state.poll && way === 'sms'" :community="state.poll.community" :poll="state.poll.id" :contact="state.poll.contact" />

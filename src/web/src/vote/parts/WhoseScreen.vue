@@ -54,7 +54,7 @@ const isWeChat = /MicroMessenger/.test(navigator.userAgent);
   </div>
   <template v-if="other">
     <p class="panel warn" role="status">{{ say(W.notMineHint) }}</p>
-    <HelperPart :contact="state.poll?.contact" />
+    <HelperPart :poll="state.poll" />
   </template>
   <p v-if="state.session?.paper_requested" class="panel good small">{{ say(W.paperRequested) }}</p>
   <LossNote v-if="state.poll && !counts" :poll="state.poll" />

@@ -143,13 +143,12 @@ fn add_paper_count(ctx: &mut Context<'_>, source: &SheetContext<'_>, report: &mu
         report.add_text(format!("票箱“{name}”于{time}封箱，内有信封 {envelopes} 个，{fate}。{tellers}{status_text}。"));
     }
     let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } = state.serials;
+    // In the same paragraph, so that it never stands alone at the top of a page.
+    let note = if outstanding > 0 { format!("\n{ISSUED_NOTE}") } else { String::new() };
     report.add_text(format!(
         "纸质选票印制 {printed} = 发出 {issued} + 未用 {unused}\n发出 {issued} = 收回 {returned} + 未收回 {outstanding}\n\
-         收回 {returned} = 有效 {valid} + 作废 {void} + 重复 {duplicate}"
+         收回 {returned} = 有效 {valid} + 作废 {void} + 重复 {duplicate}{note}"
     ));
-    if outstanding > 0 {
-        report.add_text(ISSUED_NOTE);
-    }
     for restart in &state.restarts {
         report.add_text(format!("{}，{}要求重新计票：{}", source.format_time(restart.at), restart.by, restart.reason));
     }
