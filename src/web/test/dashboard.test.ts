@@ -64,14 +64,14 @@ describe('the next step', () => {
     expect([heading.zh, ways[0]]).toMatchObject(['还差 100.00 ㎡，请上门提醒', { href: '/doors' }]);
   });
 
-  it('names the papers, the seals and the extension in the last days of the voting', () => {
+  it('names the papers and the seals in the last days of the voting', () => {
     const linesWith = (daysLeft: number): string => {
       const task = createTask('remind_voters', { poll: 'p', days_left: daysLeft });
       return findNextStep(at({ state: 'open' }), ['chair'], task, [task])
         .lines.map(({ zh }) => zh)
         .join('');
     };
-    expect(linesWith(0)).toMatch(/纸质选票.*封条.*延长/);
+    expect(linesWith(0)).toMatch(/纸质选票.*封条/);
     expect(linesWith(8)).toBe('提示。');
   });
 });

@@ -1,4 +1,4 @@
-/** Two candidates have the same votes for the last seat. The chair settles it at the desk, as the rules say. */
+/** An election leaves seats open, by a tie for the last one or by electing nobody. The chair goes on at the desk, as the rules say. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { inspect, sitDown } from './desk.ts';
@@ -14,7 +14,8 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-async function publishTie(rule: string): Promise<Stage> {
+/** Eight owners vote on paper. `favours` has the votes of each candidate. */
+async function publishElection(rule: string, favours = [7, 7, 6, 6, 5, 5]): Promise<Stage> {
   const program = await Program.start();
   onTestFinished(() => program.stop());
   const stage = await Stage.new(
@@ -34,7 +35,7 @@ async function publishTie(rule: string): Promise<Stage> {
   const votes = (people: number) => ({ people, area: papers.slice(0, people).reduce((sum, { area }) => sum + area, 0) });
   const body = {
     pile: { valid: 8, void: 0, duplicate: 0, unused: 0 },
-    questions: [{ options: [7, 7, 6, 6, 5, 5].map(votes), valid: votes(8), blank: votes(0), invalid: votes(0) }],
+    questions: [{ options: favours.map(votes), valid: votes(8), blank: votes(0), invalid: votes(0) }],
   };
   for (const teller of [one, other]) {
     await teller.signIn();
@@ -51,7 +52,7 @@ const showResult = async ({ program, chair, community, poll }: Stage): Promise<P
 const presses = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).last().click();
 
 it('a lot is announced, drawn, and stands in the list of the elected', async () => {
-  const stage = await publishTie('lot');
+  const stage = await publishElection('lot');
   const before = await showResult(stage);
   await presses(before, '公告抽签');
   await presses(before, '公告抽签');
@@ -75,11 +76,34 @@ it('a lot is announced, drawn, and stands in the list of the elected', async () 
 });
 
 it('a further vote is begun once, and found again', async () => {
-  const page = await showResult(await publishTie('revote'));
+  const page = await showResult(await publishElection('revote'));
   await presses(page, '发起再次表决');
   await presses(page, '发起再次表决');
   await page.getByRole('button', { name: /公布业主名册/ }).waitFor();
   const { hash } = new URL(page.url());
   await page.goBack();
   expect(await page.getByRole('link', { name: '去再次表决' }).getAttribute('href')).toContain(hash);
+});
+
+it('an election without a winner has no filing, and is repeated from 今天', async () => {
+  const stage = await publishElection('lot', [7, 2, 2, 2, 1, 1]);
+  const page = await showResult(stage);
+  await page.locator('.tabs').getByRole('link', { name: /^备案/ }).click();
+  await page.getByRole('heading', { name: '没有形成决定，不用备案' }).waitFor();
+  expect(await page.getByText('当选名单').count()).toBe(0);
+
+  await page.getByRole('link', { name: /^今天/ }).first().click();
+  await page.getByRole('link', { name: /^去重新选举/ }).click();
+  await inspect(page, 'elected-nobody');
+  await presses(page, '用这些内容重新表决');
+  await page.getByText('新的表决已经建好').waitFor();
+  // The new vote has taken the place of the failed one.
+  await page.getByRole('link', { name: /^今天/ }).first().click();
+  await page.getByRole('button', { name: /（第2次）/ }).waitFor();
+  await page.locator('.road-card').waitFor();
+  expect(await page.getByText('请重新选举').count()).toBe(0);
+
+  await page.goto(`${stage.program.url}/p/${stage.poll}#/calendar`);
+  await page.getByRole('heading', { name: '每一步' }).waitFor();
+  expect(await page.getByText('备案期限').count()).toBe(0);
 });

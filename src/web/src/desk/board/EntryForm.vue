@@ -27,6 +27,7 @@ import { addDays } from '../meetings/meeting.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import NoticeText from '../parts/NoticeText.vue';
 import { tell } from '../told.ts';
+import { readProgress } from '../road/progress.ts';
 import { loadWork, usePlace } from '../work.ts';
 import './board.css';
 import { initialAccounts, initialFields, computeClosing, namePeriod, validateEntry, toRequestBody, toRepairKey, type Defaults } from './fields.ts';
@@ -84,7 +85,7 @@ if (taskKind && !entryToCorrect) {
 }
 const news = ref<PollNews>();
 async function prefillNews(poll: string): Promise<void> {
-  news.value = await draftPollNews(community, poll);
+  news.value = draftPollNews(await readProgress(community, poll));
   if (news.value && !fields.title && !fields.text) [fields.kind, fields.title, fields.text] = ['notice', news.value.title, news.value.text];
 }
 // Without the poll, the form stays empty and can still be written.

@@ -2,7 +2,7 @@
 import type { LocationQuery } from 'vue-router';
 import type { Said } from '../../audit/said.ts';
 import { dayNamed, deadline, moment } from '../../base/figures.ts';
-import { readProgress } from '../road/progress.ts';
+import type { Progress } from '../road/progress.ts';
 import { T } from './words.ts';
 
 export interface PollNews {
@@ -17,8 +17,7 @@ export interface PollNews {
 
 export const findNewsPoll = ({ cancelled, delayed }: LocationQuery): string | undefined => [cancelled, delayed].find((id) => typeof id === 'string');
 
-export async function draftPollNews(community: string, id: string): Promise<PollNews | undefined> {
-  const { poll, road } = await readProgress(community, id);
+export function draftPollNews({ poll, road }: Progress): PollNews | undefined {
   const name = `《${poll.title}》`;
   if (poll.cancelled !== undefined) {
     const [title, text, gist] = [T.cancelledTitle(poll.title).zh, T.cancelledText(poll.title, poll.cancelled).zh, T.isCancelled(poll.title).zh];

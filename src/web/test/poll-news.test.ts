@@ -1,0 +1,22 @@
+/** A notice about a poll keeps what the service and the owners know it by. */
+import { expect, it } from 'vitest';
+import { completeNews, draftPollNews, findNewsPoll } from '../src/desk/board/poll-news.ts';
+import type { Progress } from '../src/desk/road/progress.ts';
+
+const poll = { title: '临时会议', meeting: { opens: '2027-01-30T01:00:00Z', closes: '2027-02-21T09:00:00Z' } };
+const NEWS = draftPollNews({ poll, road: { expected_start: '2027-02-04' } } as Progress)!;
+
+it('a delay is told with its three days, and only while a start is expected', () => {
+  expect(NEWS.text).toMatch(/原定 2027年1月30日 09:00 .*推迟到2027年2月4日开始。\n.*2027年2月21日 17:00/);
+  expect(completeNews(NEWS, NEWS.title, NEWS.text)).toBe(NEWS.text);
+  expect(draftPollNews({ poll, road: {} } as Progress)).toBeUndefined();
+});
+
+it('adds the gist only if title and text together leave it out', () => {
+  expect(completeNews(NEWS, '关于《临时会议》', '投票推迟。')).toBe('投票推迟。');
+  expect(completeNews(NEWS, '通知', '投票推迟。\n')).toBe('投票推迟。\n《临时会议》推迟开始投票。');
+});
+
+it('finds the poll in the link of either task', () => {
+  expect([{ delayed: 'p' }, { cancelled: 'q' }, { kind: 'notice' }].map((query) => findNewsPoll(query as never))).toEqual(['p', 'q', undefined]);
+});
