@@ -31440,6 +31440,10 @@ components:
       properties:
         id:
           type: string
+        left_on:
+          type: string
+          format: date
+          description: The day on which the member left, if that came before the meeting but was posted after it. Only until the minutes are entered.
         name:
           type: string
         office:

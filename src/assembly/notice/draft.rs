@@ -211,7 +211,7 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
         }
         Kind::VotingOpens => format!("业主大会“{}”现在开始投票。", package.title),
         Kind::Reminder => format!("业主大会“{}”正在投票。还没有投票的业主，请在截止前投票。", package.title),
-        Kind::Extension => format!("业主大会“{}”的投票时间延长。已经投出的选票有效，不用再投。", package.title),
+        Kind::Extension => format!("业主大会“{}”的投票时间延长。已经投出的选票有效，不用再投。开箱、计票相应推后。", package.title),
         Kind::Counting => {
             format!("业主大会“{}”投票截止后公开开箱、计票，欢迎业主到场监督。监票人：{}。", package.title, listed(&known.tellers))
         }

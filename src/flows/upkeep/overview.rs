@@ -19,6 +19,7 @@ use crate::flows::base::column;
 use crate::flows::governance::duties::{self, EstateOverviewData};
 use crate::flows::upkeep::tasks::{self, Area, EstateFacts, Task, Urgency};
 use crate::flows::voting::casting::turnout::Turnout;
+use crate::flows::voting::notices;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{Context, Error, Result};
 use crate::store::Millis;
@@ -115,8 +116,14 @@ impl EstateOverview {
         self.deadlines.iter().filter(|deadline| deadline.is_overdue)
     }
 
+    /// The overdue deadlines, or the overdue tasks if those are more: a voting's preparations are no deadline.
+    pub(crate) fn count_overdue(&self) -> usize {
+        let is_late = |task: &&Task| task.due.is_some_and(|due| due < self.today);
+        self.overdue_deadlines().count().max(self.tasks.iter().filter(is_late).count())
+    }
+
     pub(crate) fn is_overdue(&self) -> bool {
-        self.overdue_deadlines().next().is_some()
+        self.count_overdue() > 0
     }
 
     pub(crate) fn next_deadline(&self) -> Option<&Deadline> {
@@ -177,7 +184,7 @@ fn group_by<T>(rows: Vec<T>, key: impl Fn(&T) -> &String) -> HashMap<String, Vec
     groups
 }
 
-/// Builds the active polls of some estates, each with its extent, its first round and its decisions.
+/// Builds the active polls of some estates, each with its extent, its first round, its decisions and its meeting's notice.
 fn load_polls(ctx: &mut Context<'_>, estates: &[&str]) -> Result<Vec<Poll>> {
     let mut rows = overview::active_polls(ctx.conn, estates)?;
     rows.sort_by(|one, other| (one.created_at, &one.id).cmp(&(other.created_at, &other.id)));
@@ -192,6 +199,7 @@ fn load_polls(ctx: &mut Context<'_>, estates: &[&str]) -> Result<Vec<Poll>> {
         polls.push(poll);
     }
     polls::load_decisions(ctx, &mut polls)?;
+    notices::load_meeting_notices(ctx, &mut polls)?;
     Ok(polls)
 }
 
@@ -329,6 +337,9 @@ fn list_deadlines(facts: &EstateFacts<'_>, tasks: &[Task], proposals: &[&Proposa
 fn find_next_poll_deadline(poll: &Poll, now: Millis) -> Result<Option<Deadline>> {
     // The end of a period is exclusive, usually midnight. Subtract 1 ms to get the period's last day.
     let last_moment = tasks::backlogs::current_period_end(poll, now).map(|end| end.saturating_sub(1));
+    if let Some(day) = poll.find_expected_start(now) {
+        return Ok(Some(Deadline { kind: DeadlineKind::VotingBegins, day, is_overdue: false, poll: Some(poll.row.id.clone()) }));
+    }
     let (kind, at) = match poll.phase() {
         Phase::Announced => (DeadlineKind::VotingBegins, poll.course.announced().map(|announcement| announcement.opens)),
         Phase::Open => (DeadlineKind::VotingEnds, last_moment),

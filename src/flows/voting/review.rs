@@ -254,13 +254,21 @@ fn find_date_concerns(poll: &Poll, history: &History, meeting: Option<Meeting>) 
         .collect())
 }
 
+/// The last day for posting the meeting's notice, so that the voting begins on time. `None` before the announcement.
+pub(crate) fn find_meeting_posting_day(poll: &Poll) -> Result<Option<Date>> {
+    let Some(meeting) = poll.course.announced() else { return Ok(None) };
+    Ok(Planner::new(poll.rules.rules()).post_meeting_by(meeting.opens).ok().max(Some(local_day(poll, meeting.at)?)))
+}
+
 /// The last day for posting a notice that is due in `phase`.
 pub(crate) fn find_posting_day(poll: &Poll, history: &History, (kind, phase): (Kind, Phase)) -> Result<Option<Date>> {
     let (planner, start_date) = (Planner::new(poll.rules.rules()), history.reached.get(&phase).copied());
     Ok(match (kind, history.voting) {
-        (Kind::Meeting, Some((opens, _))) => planner.post_meeting_by(opens).ok().max(start_date),
+        (Kind::Meeting, Some(_)) => find_meeting_posting_day(poll)?,
         (Kind::Counting, Some((_, closes))) => Some(local_day(poll, closes.saturating_sub(1))?),
         (Kind::GroupFormed, _) => None,
+        // Owners who believe the voting to be over will not come.
+        (Kind::Extension, _) => poll.course.extended().map(|extension| local_day(poll, extension.at)).transpose()?,
         _ => start_date.and_then(|start_date| planner.post_notice_by(phase, start_date, history).ok()),
     })
 }

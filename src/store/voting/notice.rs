@@ -77,6 +77,19 @@ pub(crate) fn page(conn: &mut Connection, poll: &str, only_frozen: bool, after: 
     if only_frozen { Ok(rows.filter(notices::digest.is_not_null()).load(conn)?) } else { Ok(rows.load(conn)?) }
 }
 
+/// The frozen notices of one kind in these polls, and all their postings, oldest first.
+pub(crate) fn list_frozen_with_postings(
+    conn: &mut Connection,
+    polls: &[&str],
+    kind: NoticeKind,
+) -> Result<(Vec<Notice>, Vec<Posting>)> {
+    let frozen = || {
+        notices::table.filter(notices::poll_id.eq_any(polls)).filter(notices::kind.eq(kind)).filter(notices::digest.is_not_null())
+    };
+    let rows = postings::table.filter(postings::notice_id.eq_any(frozen().select(notices::id))).order(postings::id);
+    Ok((frozen().select(Notice::as_select()).load(conn)?, rows.select(Posting::as_select()).load(conn)?))
+}
+
 /// A frozen notice without its text.
 #[derive(Queryable)]
 pub(crate) struct FrozenNotice {

@@ -24,6 +24,9 @@ fn a_backdated_departure_makes_no_meeting_quorate(server: &Server) {
         let resigned = json!({ "kind": "resigned", "member": working.estate.id(name), "day": day(server, -10) });
         director.post(&format!("{}/events", working.estate.term), &resigned).ok(201);
     }
+    // Whoever enters the minutes is told why these two are still listed.
+    let members = director.get(&draft(&working, -2)).ok(200)["members"].take();
+    assert_eq!(members.as_array().unwrap().iter().filter(|member| member["left_on"] == json!(day(server, -10))).count(), 2);
     assert_eq!([verdict(&meeting), verdict(&draft(&working, -1))], ["too_few_present"; 2]);
     assert_eq!(verdict(&draft(&working, 0)), "passed_with_seats_empty");
 }

@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::accounts::offices::{read_first_row, supervise};
 use crate::stories;
 use crate::support::election::{Election, form};
 use crate::support::server::{Answer, Server};
@@ -129,7 +130,13 @@ fn a_voting_that_begins_late_is_begun_by_a_person(server: &Server) {
 fn after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason(server: &Server) {
     let (mut poll, notice) = prepared(server, &json!({}));
     poll.wait(server, 7 * DAY);
+    // The office's overview has the notice that holds the voting up, with the same day.
+    let office = supervise(server, &poll.community);
+    let [own, summarized] =
+        [read_list(&poll.chair, &poll.community), read_first_row(server, &office)].map(|list| list["tasks"][0].clone());
+    assert_eq!((&own["key"], &own["due"], &own["subject"]), (&summarized["key"], &summarized["due"], &json!("meeting")));
     hangs(&poll, &notice, BOARDS[1]);
+    assert!(!read_first_row(server, &office).to_string().contains("post_notice"));
     let read_task = |poll: &Announced<'_>| find_task(&read_list(&poll.chair, &poll.community), "decide_opening").clone();
     let is_advised_to_wait =
         |task: Value| task["title"]["zh"] == "公告贴晚了：等到4月8日再开始投票" && task["urgency"] == "optional";

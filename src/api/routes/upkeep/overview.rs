@@ -267,7 +267,7 @@ impl ListRow for EstateOverview {
         Column(["总面积（㎡）", "All area (m²)"], |row| turnout_cell(row, |turnout| Cell::Area(turnout.entitled.area))),
         Column(["最近的期限", "Next date"], |row| day_cell(row.next_deadline())),
         Column(["到期的事", "What is next"], |row| kind_cell(row.next_deadline())),
-        Column(["逾期件数", "Overdue"], |row| count_cell(row.overdue_deadlines().count())),
+        Column(["逾期件数", "Overdue"], |row| count_cell(row.count_overdue())),
         Column(["最早逾期的事", "Longest overdue"], |row| kind_cell(row.overdue_deadlines().next())),
         Column(["原定期限", "Was due on"], |row| day_cell(row.overdue_deadlines().next())),
         Column(["等街道处理", "Waiting for the office"], office_action_cell),

@@ -130,8 +130,8 @@ pub(super) fn recall_limit(poll: &Poll, history: &History, now: Millis) -> Optio
     let limit = history.petition_limit.filter(|_| poll.is_start_delayed(now))?;
     let words = if poll.find_expected_start(now).is_some_and(|day| limit < day) {
         [
-            "等公告期满会晚于联名的期限（{}），业主看得到晚了几天；建议仍然等。",
-            "To wait for the notice misses the petition's limit ({}), and owners will see that. It is still better to wait.",
+            "联名的期限（{}）因此赶不上了；不要取消，仍请等公告期满。",
+            "That misses the petition's limit ({}). Do not cancel: it is still better to wait.",
         ]
     } else {
         [

@@ -186,8 +186,7 @@ fn list_notice_tasks(facts: &PollFacts<'_>, now: Millis) -> Result<Vec<Task>> {
     let (poll, mut tasks) = (facts.poll, Vec::new());
     for notice in facts.counted.required_notices.iter().filter(|notice| !notice.is_posted()) {
         let is_frozen = matches!(notice.status, PostingStatus::Unposted { .. });
-        let template = if is_frozen { words::POST_NOTICE } else { words::WRITE_NOTICE };
-        let task = template.build().with_words(notice.kind.names()).with_subject(notice.kind.word());
+        let task = describe_notice(notice.kind, is_frozen);
         let is_late = notice.phase < poll.phase();
         let Some(history) = facts.history.as_ref().filter(|_| !is_late || poll.phase() <= Phase::Open) else {
             // In a rehearsal, and for the earlier notices after the voting, hanging it now makes up for nothing.
@@ -198,15 +197,30 @@ fn list_notice_tasks(facts: &PollFacts<'_>, now: Millis) -> Result<Vec<Task>> {
         let mut task = task.with_due(review::find_posting_day(poll, history, (notice.kind, notice.phase))?);
         task.details.extend(petitions::explain_posting_day(poll, history, notice.phase, task.due));
         tasks.push(match (notice.kind, poll.phase()) {
-            (Kind::Meeting, Phase::Announced) => {
-                task.details.extend(road::describe_late_notice(poll, now)?);
-                Task { stakes: Stakes::Vote, law: Some(poll.rules.rules().notice_days.with_value(())), ..task }
-            }
+            (Kind::Meeting, Phase::Announced) => urge_meeting_notice(task, poll, now)?,
             (_, Phase::Draft) => task.with_stakes(Stakes::Usual),
             _ => task,
         });
     }
     Ok(tasks)
+}
+
+fn describe_notice(kind: Kind, is_frozen: bool) -> Task {
+    let template = if is_frozen { words::POST_NOTICE } else { words::WRITE_NOTICE };
+    template.build().with_words(kind.names()).with_subject(kind.word())
+}
+
+fn urge_meeting_notice(mut task: Task, poll: &Poll, now: Millis) -> Result<Task> {
+    task.details.extend(road::describe_late_notice(poll, now)?);
+    Ok(Task { stakes: Stakes::Vote, law: Some(poll.rules.rules().notice_days.with_value(())), ..task })
+}
+
+/// The task for the meeting's notice of an announced poll, from the poll alone.
+pub(super) fn find_meeting_notice_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
+    let notice = poll.notice.as_ref().filter(|_| poll.phase() == Phase::Announced && polls::notice_posted_since(poll).is_none());
+    let Some(notice) = notice else { return Ok(None) };
+    let task = describe_notice(Kind::Meeting, notice.is_frozen()).with_due(review::find_meeting_posting_day(poll)?);
+    urge_meeting_notice(task, poll, now).map(Some)
 }
 
 /// The tasks that are only counted: objections, nominations, requests and the tellers' work.
@@ -285,15 +299,16 @@ pub(super) fn find_last_day(poll: &Poll, end: Millis) -> Result<Date> {
 /// The day before the voting begins, by which everything has to be ready, unless it was announced on its first day.
 pub(super) fn find_eve_of_voting(poll: &Poll) -> Result<Option<Date>> {
     let Some(meeting) = poll.course.announced() else { return Ok(None) };
-    let eve = polls::local_day(poll, meeting.opens)?.yesterday().ok();
+    // After a late notice, nothing is needed before the start that the owners were told, even once that has passed.
+    let start = poll.find_expected_start(meeting.at).map_or_else(|| polls::local_day(poll, meeting.opens), Ok)?;
+    let eve = start.yesterday().ok();
     Ok(eve.max(Some(polls::local_day(poll, meeting.at)?)))
 }
 
 /// The day for what the voting needs from its start, but can still get while it runs.
 pub(super) fn find_readiness_day(poll: &Poll) -> Result<Option<Date>> {
-    if let Some(meeting) = poll.course.announced().filter(|_| poll.phase() == Phase::Announced) {
-        // After a late notice, they are not needed before the start that the owners were told.
-        return poll.find_expected_start(meeting.at).map_or_else(|| find_eve_of_voting(poll), |day| Ok(day.yesterday().ok()));
+    if poll.phase() == Phase::Announced {
+        return find_eve_of_voting(poll);
     }
     poll.course.ends().map(|end| find_last_day(poll, end)).transpose()
 }

@@ -129,7 +129,7 @@ pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Milli
     let mut templates = in_order.into_iter().filter(|(refusal, _)| missing.contains(refusal)).map(|(_, template)| template);
     let Some(template) = templates.next() else { return Ok(None) };
     let mut task = template.build().with_due(find_eve_of_voting(poll)?);
-    if poll.course.announced().is_some_and(|meeting| meeting.opens <= now) {
+    if poll.course.announced().is_some_and(|meeting| meeting.opens <= now) && poll.find_expected_start(now).is_none() {
         let words = [
             "原定的开始时间已经过了。办完剩下的几步才能开始投票，截止时间不会因此推后。",
             "The voting was to have begun. It can once the remaining steps are done, but its end does not move.",

@@ -88,5 +88,5 @@ fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
         _ => None,
     };
     let objections = objections.map(|task| date_objections(task, poll, facts.duties, facts.now)).transpose()?;
-    Ok(objections.into_iter().chain(road_task).collect())
+    Ok(polls::find_meeting_notice_task(poll, facts.now)?.into_iter().chain(objections).chain(road_task).collect())
 }

@@ -1,11 +1,13 @@
 //! Tracks the notice for the poll's current publication: where it is posted, and which places have no photo of it yet. The legal
 //! publication period depends on this.
 
+use std::collections::HashMap;
+
 use crate::assembly::course::{LegalPeriod, NoticeRecord, NoticeRecords, Phase};
 use crate::assembly::notice::Kind;
 use crate::election::language::Text;
 use crate::flows::Result;
-use crate::flows::voting::notices::posting::posting_summary;
+use crate::flows::voting::notices::posting::{posting_summary, summarize_postings};
 use crate::flows::voting::notices::{Context, Digest, Notice, Poll, notice, rows};
 use crate::store::Millis;
 
@@ -39,7 +41,7 @@ pub(super) fn current_publication(poll: &Poll) -> Option<(Kind, Digest)> {
 /// none is posted everywhere, picks the one that still has to be posted at the fewest places.
 pub(crate) fn find_current_notice(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<CurrentNotice>> {
     let Some((kind, digest)) = current_publication(poll) else { return Ok(None) };
-    let mut current = CurrentNotice { kind, posted_since: None, missing_places: None, earlier_version_posted: false };
+    let mut current = CurrentNotice::new(kind);
     let mut after = String::new();
     loop {
         let page = rows::page(ctx.conn, &poll.row.id, true, &after, 100)?;
@@ -48,18 +50,48 @@ pub(crate) fn find_current_notice(ctx: &mut Context<'_>, poll: &Poll) -> Result<
         for row in page.into_iter().filter(|row| row.kind == kind) {
             let notice = Notice::from_row(ctx, row)?;
             let Some(summary) = posting_summary(ctx, &notice, ctx.now)? else { continue };
-            let has_photos = summary.missing.len() < notice.places.len();
-            if notice.text.names.contains(&digest) {
-                current.add(summary);
-            } else {
-                current.earlier_version_posted |= has_photos;
-            }
+            current.add(&notice, digest, summary);
         }
     }
 }
 
+/// Loads the notices of those polls that are announced, with two statements.
+pub(crate) fn load_meeting_notices(ctx: &mut Context<'_>, polls: &mut [Poll]) -> Result<()> {
+    let ids: Vec<&str> = polls.iter().filter(|poll| poll.phase() == Phase::Announced).map(|poll| poll.row.id.as_str()).collect();
+    let (notice_rows, posting_rows) = rows::list_frozen_with_postings(ctx.conn, &ids, Kind::Meeting)?;
+    let mut postings: HashMap<String, Vec<rows::Posting>> = HashMap::new();
+    for row in posting_rows {
+        postings.entry(row.notice_id.clone()).or_default().push(row);
+    }
+    let notices = notice_rows.into_iter().map(Notice::parse_row).collect::<Result<Vec<_>>>()?;
+    for poll in polls {
+        let Some((Kind::Meeting, package)) = current_publication(poll) else { continue };
+        let mut current = CurrentNotice::new(Kind::Meeting);
+        for notice in notices.iter().filter(|notice| notice.row.poll_id == poll.row.id) {
+            let Some(digest) = notice.digest()? else { continue };
+            let entries = postings.remove(&notice.row.id).unwrap_or_default();
+            current.add(notice, package, summarize_postings(entries, (digest, &notice.places), ctx.now)?);
+        }
+        poll.notice = Some(current);
+    }
+    Ok(())
+}
+
 impl CurrentNotice {
-    fn add(&mut self, summary: notice::posting::PostingSummary) {
+    const fn new(kind: Kind) -> Self {
+        Self { kind, posted_since: None, missing_places: None, earlier_version_posted: false }
+    }
+
+    pub(crate) const fn is_frozen(&self) -> bool {
+        self.missing_places.is_some()
+    }
+
+    /// Takes in a frozen notice. It is for the current version if it names `publication`.
+    fn add(&mut self, notice: &Notice, publication: Digest, summary: notice::posting::PostingSummary) {
+        if !notice.text.names.contains(&publication) {
+            self.earlier_version_posted |= summary.missing.len() < notice.places.len();
+            return;
+        }
         self.posted_since = match (self.posted_since, summary.since) {
             (Some(a), Some(b)) => Some(a.min(b)),
             (a, b) => a.or(b),

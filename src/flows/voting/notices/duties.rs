@@ -100,7 +100,8 @@ fn list_due_notices(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<(Kind, Pha
         .filter(is_phase_relevant)
         .flat_map(|phase| Kind::due(phase).iter().map(move |kind| (*kind, phase)));
     let group_notice = needs_group_notice(ctx, poll)?.then_some((Kind::GroupFormed, Phase::Draft));
-    Ok(group_notice.into_iter().chain(phase_notices).collect())
+    let is_extended = current_phase == Phase::Open && poll.course.extended().is_some();
+    Ok(group_notice.into_iter().chain(phase_notices).chain(is_extended.then_some((Kind::Extension, Phase::Open))).collect())
 }
 
 /// Whether the poll needs a notice about its preparatory group: it has such a group, and no other poll has announced it.

@@ -13,7 +13,7 @@ mod seats;
 mod write;
 
 pub(crate) use annex::{Annex, Audience, ResultFigures, list_annexes, read_result};
-pub(crate) use current::{CurrentNotice, find_current_notice};
+pub(crate) use current::{CurrentNotice, find_current_notice, load_meeting_notices};
 pub(crate) use duties::{PostingStatus, RequiredNotice, find_nomination_dates, list_required_notices};
 pub(crate) use posting::{PostingCheck, list_postings, open_photo, posting_summary, record_posting_check};
 pub(crate) use seats::find_outdated_seats;
@@ -43,13 +43,18 @@ pub(crate) struct Notice {
 
 impl Notice {
     fn from_row(ctx: &mut Context<'_>, row: rows::Notice) -> Result<Self> {
-        let text = column::from_json("notices.text", &row.text)?;
-        let places = column::from_json("notices.places", &row.places)?;
         let corrected_by = match &row.digest {
             Some(digest) => rows::corrections(ctx.conn, digest)?,
             None => Vec::new(),
         };
-        Ok(Self { row, text, places, corrected_by })
+        Ok(Self { corrected_by, ..Self::parse_row(row)? })
+    }
+
+    /// Without its corrections, which other rows hold.
+    fn parse_row(row: rows::Notice) -> Result<Self> {
+        let text = column::from_json("notices.text", &row.text)?;
+        let places = column::from_json("notices.places", &row.places)?;
+        Ok(Self { row, text, places, corrected_by: Vec::new() })
     }
 
     /// The mark 代录 of its signature. It is no part of the frozen text.

@@ -7,7 +7,7 @@ use crate::assembly::notice::posting::{self, PostingSummary};
 use crate::assembly::pasted::clean_line;
 use crate::flows::accounts::audit::{self, Action as Entry};
 use crate::flows::base::files::{self, Kind as FileKind, Owner, SanitisedFile};
-use crate::flows::voting::notices::{CommunityAccess, Context, Error, Notice, rows};
+use crate::flows::voting::notices::{CommunityAccess, Context, Digest, Error, Notice, rows};
 use crate::flows::voting::polls;
 use crate::flows::{FieldFault, Refusal, Result, ResultExt as _};
 use crate::store::Millis;
@@ -91,16 +91,20 @@ pub(crate) fn posting_summary(ctx: &mut Context<'_>, notice: &Notice, until: Mil
         let page = rows::postings(ctx.conn, &notice.row.id, &after, 500)?;
         let Some(last) = page.last() else { break };
         after.clone_from(&last.id);
-        for row in page {
-            entries.push(posting::Posting {
-                notice: digest,
-                seen: row.seen,
-                photo: row.photo_digest.parse().or_fault("invalid digest")?,
-                by: Person(row.recorded_by),
-                place: row.place,
-                at: row.at,
-            });
-        }
+        entries.extend(page);
     }
-    Ok(Some(posting::hung(&entries, digest, &notice.places, until)))
+    summarize_postings(entries, (digest, &notice.places), until).map(Some)
+}
+
+/// `entries` are all postings of the notice with this digest and these places, oldest first.
+pub(super) fn summarize_postings(
+    entries: Vec<rows::Posting>,
+    (digest, places): (Digest, &[String]),
+    until: Millis,
+) -> Result<PostingSummary> {
+    let to_posting = |row: rows::Posting| {
+        let photo = row.photo_digest.parse().or_fault("invalid digest")?;
+        Ok(posting::Posting { notice: digest, seen: row.seen, photo, by: Person(row.recorded_by), place: row.place, at: row.at })
+    };
+    Ok(posting::hung(&entries.into_iter().map(to_posting).collect::<Result<Vec<_>>>()?, digest, places, until))
 }

@@ -11460,6 +11460,11 @@ export interface components {
         };
         MeetingMember: {
             id: string;
+            /**
+             * Format: date
+             * @description The day on which the member left, if that came before the meeting but was posted after it. Only until the minutes are entered.
+             */
+            left_on?: string;
             name: string;
             /** @description The title of the member's office, in Chinese. */
             office: string;

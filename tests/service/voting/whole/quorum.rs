@@ -63,6 +63,9 @@ fn counted(server: &Server, before: [usize; 2], device: usize, paper: usize) -> 
     voting.extends(&jiff::Timestamp::from_second(end - 60).unwrap().to_string()).problem(422, "extension_too_long");
     voting.extends(&until).ok(200);
     assert!(!is_advised(&voting));
+    let tasks = read_list(&voting.open.poll.chair, &voting.open.poll.community);
+    let notice_task = tasks["tasks"].as_array().unwrap().iter().find(|task| task["subject"] == "extension").unwrap();
+    assert_eq!((&notice_task["kind"], &notice_task["days_left"]), (&json!("write_notice"), &json!(0)));
 
     // The first end passes, and nothing closes.
     comes(server, &mut voting, &mut desk, end + 3600);

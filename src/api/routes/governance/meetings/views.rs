@@ -98,6 +98,9 @@ struct MeetingMember {
     office: String,
     /// Whether the member attended. `false` until the minutes are entered.
     present: bool,
+    /// The day on which the member left, if that came before the meeting but was posted after it. Only until the minutes are entered.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    left_on: Option<String>,
 }
 
 /// The number of members who must attend (the quorum), and the number who must vote yes.
@@ -235,10 +238,16 @@ pub(super) fn respond_with_meeting(
     meeting: &Meeting,
 ) -> Result<Reply, Failure> {
     let LawAndDate { today, law } = meetings::load_law_and_date(ctx, access)?;
+    let mut leavers = Vec::new();
     let minutes = match &meeting.minutes {
         Some(minutes) => minutes.clone(),
         None => {
             let term = committee::load_term(ctx, access.community(), &meeting.row.term_id)?.term;
+            leavers.extend(
+                term.members
+                    .iter()
+                    .filter_map(|member| Some((member.id.clone(), member.left_on.filter(|day| *day <= meeting.day)?))),
+            );
             let (members, seats) = (meetings::list_members(&term, meeting.day), usize::from(term.seats));
             Minutes {
                 seats,
@@ -255,6 +264,7 @@ pub(super) fn respond_with_meeting(
         name: member.name.clone(),
         office: member.office.clone(),
         present: member.is_present,
+        left_on: leavers.iter().find(|(id, _)| *id == member.id).map(|(_, day)| day.to_string()),
     };
     let to_resolution = |resolution: &Resolution| MeetingResolution {
         text: resolution.text.clone(),

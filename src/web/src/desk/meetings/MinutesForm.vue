@@ -48,6 +48,7 @@ const { fields, clear } = useDraft(`meeting-minutes/${meeting.id}/${meeting.vers
   resolutions: meeting.resolutions.map(toVote),
 });
 
+const leavers = computed(() => meeting.members.filter(({ left_on: leftOn }) => leftOn !== undefined));
 const presentMembers = computed(() => meeting.members.filter(({ id }) => fields.present.includes(id)));
 const voters = computed(() => (meeting.needed.absent_votes ? meeting.members : presentMembers.value));
 /** Leaves out the votes of members who are no longer ticked as present, unless the place lets absent members vote. */
@@ -85,11 +86,12 @@ const save = (): Promise<void> =>
       <legend>{{ say(T.membersPresent) }}</legend>
       <p v-if="meeting.needed.absent_votes" class="hint">{{ say(T.absentMayVote) }}<br />{{ say(citeLaw(meeting.needed.absent_votes)) }}</p>
       <p v-else class="hint">{{ say(T.noProxy) }}</p>
+      <p v-for="{ id, name } in leavers" :key="id" class="panel warn">{{ say(T.leftBefore(name)) }}</p>
       <label v-for="{ id, name } in meeting.members" :key="id" class="choice"
         ><input v-model="fields.present" type="checkbox" :value="id" /><span>{{ name }}</span></label
       >
       <p>
-        <button type="button" class="small-button" @click="fields.present = toIds(meeting.members)">{{ say(T.allCame) }}</button>
+        <button type="button" class="small-button" @click="fields.present = toIds(meeting.members.filter((member) => !leavers.includes(member)))">{{ say(T.allCame) }}</button>
         <b role="status">{{ say(describeAttendance(presentMembers.length, meeting.needed.present)) }}</b>
       </p>
     </fieldset>

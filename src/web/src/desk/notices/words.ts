@@ -96,8 +96,8 @@ export const T = {
   missing: said('还没有照片的位置', 'Places without a photo'),
   mustHang: said('这份公告贴满规定的天数，投票才能开始。', 'The voting begins only after this notice has hung for its legal period.'),
   lateForOpening: said(
-    '已经晚了：投票到时间不会自动开始。请马上贴好、拍照，并在旁边另贴一句“投票开始时间待定，请扫码查看”。以后由组长等期满再开始，或者写明理由照常开始。',
-    'It is late: the voting will not begin by itself. Hang and photograph it now, with a note beside it that the start is not fixed. The chair can then wait for the period’s end, or give a reason and begin in time.',
+    '已经晚了：投票到时间不会自动开始。请马上贴好、拍照；“今天”会告诉您哪天能开始，怎样通知业主。',
+    'It is late: the voting will not begin by itself. Hang and photograph it now. “Today” then says when it can begin, and how to tell the owners.',
   ),
   unfilled: said('这里还没有填。', 'This is still empty.'),
   text: said('公告全文', 'The text of the notice'),

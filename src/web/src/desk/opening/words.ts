@@ -71,7 +71,7 @@ export const T = {
     'Paper ballots also need two tellers. An account is not enough: the chair names them for each poll.',
   ),
   toTellers: said('去选计票人', 'Choose the tellers'),
-  ready: said('这几步都做好了。投票到时间会自动开始。', 'These steps are done. The voting begins by itself.'),
+  ready: said('都锁定好了，投票到时间会自动开始。', 'All is locked. The voting begins by itself.'),
   blocked: said('还有别的事会拦住投票开始：', 'Something else still keeps the voting from beginning:'),
   road: said('去“进度”看看', 'See “Progress”'),
   past: said(

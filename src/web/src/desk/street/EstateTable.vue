@@ -3,11 +3,13 @@
 import { computed } from 'vue';
 import { count, shortPercent } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
+import { NEVER_BEGAN } from '../../base/lapse.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import ShareMeter from '../../base/parts/ShareMeter.vue';
 import { twoThirds } from '../../public/turnout/quorum.ts';
 import { dayNamed } from '../calendar.ts';
 import { linkTo } from '../link.ts';
+import { hasLapsed } from '../road/lapse.ts';
 import { nameState } from '../words.ts';
 import { choosePlace } from '../work.ts';
 import ChairPhone from './ChairPhone.vue';
@@ -50,7 +52,7 @@ const shortTitle = (title: string, estate: string): string => (title.startsWith(
             </td>
             <td class="keep"
               ><span class="pips" aria-hidden="true"><b v-for="step in STEP_COUNT" :key="step" :class="{ done: step <= STEPS[poll.state] }" /></span>{{
-                say(nameState(poll))
+                say(hasLapsed(tasks, poll.id) ? NEVER_BEGAN : nameState(poll))
               }}</td
             >
           </template>

@@ -2,6 +2,7 @@
 import { Check, CircleAlert, Clock, type IconNode } from 'lucide';
 import type { Phase } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
+import { NEVER_BEGAN } from '../../base/lapse.ts';
 import type { RowOf } from '../../base/asked.ts';
 import { twoThirds } from '../../public/turnout/quorum.ts';
 import { toLine, type TaskLine } from '../today/task-line.ts';
@@ -50,6 +51,8 @@ export function describeStatus({ community, tasks, poll, chair_invited: isChairI
   // As on 今天, the office's own task comes first.
   const late = urgent.find(({ task }) => task.mine) ?? urgent[0];
   if (late) return { tone: 'bad', icon: CircleAlert, tag: late.task.when ?? said('已逾期', 'overdue'), line: late };
+  const lapsed = lines.find(({ task }) => task.kind === 'cancel_lapsed');
+  if (lapsed) return { tone: 'bad', icon: CircleAlert, tag: NEVER_BEGAN, line: lapsed };
   const own = lines.find(({ task }) => task.mine && !(task.kind === 'chair_missing' && isChairInvited));
   if (own) return { tone: 'warn', icon: Clock, tag: said('等您办理', 'waits for you'), line: own };
   for (const line of lines) {

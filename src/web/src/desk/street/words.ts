@@ -22,8 +22,8 @@ export const T = {
   searchButton: said('查找', 'Find'),
   noEstate: said('还没有小区。', 'There is no estate yet.'),
   leftOut: said(
-    '总览不看公告贴没贴，也不看上门送达；这些事有没有逾期，要进小区看。',
-    'The overview leaves out notices and deliveries. Open an estate to see whether those are overdue.',
+    '总览里的公告只有会议公告。其他公告和上门送达有没有逾期，要进小区看。',
+    'Of the notices, the overview has only that of the meeting, and it leaves out deliveries. Open an estate to see whether those are overdue.',
   ),
   noMatch: said('没有符合的小区。', 'No estate fits.'),
   estate: said('小区', 'Estate'),

@@ -11,16 +11,21 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import RelayedTag from '../../base/parts/RelayedTag.vue';
 import { linkTo } from '../place.ts';
 import type { Poll } from '../poll.ts';
-import { describeDelay, W, WINDOWS } from './words.ts';
+import { describeDelay, endsLater, W, WINDOWS } from './words.ts';
 import CodeFold from '../parts/CodeFold.vue';
 import RelayNote from '../parts/RelayNote.vue';
 
-const { digest } = defineProps<{ digest: string; poll: Poll | undefined }>();
+const { digest, poll } = defineProps<{ digest: string; poll: Poll | undefined }>();
 const of = `notices/${encodeURIComponent(digest)}`;
 const asked = ask(async () => {
   const [notice, exact] = await Promise.all([json<Schema<'PublicNotice'>>(of), bytes(`${of}/frozen`)]);
   return { notice, same: hex(sha256(exact)) === notice.digest };
 });
+/** The real last day of the period that a notice began, if that is later than its text says. */
+function findLaterEnd({ kind, window, hung }: Schema<'PublicNotice'>): string | undefined {
+  const own = poll?.periods.find(({ period }) => period === (kind === 'result' ? 'result_comment' : kind));
+  return window && own?.began === hung.since && own?.last_day && own.last_day > window.until ? own.last_day : undefined;
+}
 const mentionsCode = ({ text }: { text: string }): boolean => /下方的二维码/.test(text);
 </script>
 
@@ -31,6 +36,7 @@ const mentionsCode = ({ text }: { text: string }): boolean => /下方的二维�
       {{ say(W.corrected) }} <a v-for="own in notice.corrected_by" :key="own" :href="linkTo('notices', own)">{{ say(W.correction) }}{{ ' ' }}</a>
     </p>
     <p v-if="notice.kind === 'meeting' && poll?.start_delayed && !poll.never_began" class="panel warn">{{ say(describeDelay(poll.expected_start)) }}</p>
+    <p v-if="findLaterEnd(notice)" class="panel warn">{{ say(endsLater(dayNamed(findLaterEnd(notice) ?? ''))) }}</p>
     <RelayNote v-if="notice.relayed_by" :by="notice.relayed_by" />
     <article class="card paper" lang="zh-CN">
       <h2>{{ findPart(notice.parts, 'title') }}</h2>

@@ -22,13 +22,15 @@ export const W = {
   notSame: said('公告校验码与内容不符！请不要相信这份公告，并告诉居委会', 'It does not fit the text. Do not rely on this notice, and tell the residents\' committee'),
 } satisfies Record<string, Said>;
 
+export const endsLater = ({ zh, en }: Said): Said => said(`公告贴晚了，公示期顺延到${zh}。`, `It was hung late, so its period lasts until ${en}.`);
+
 export function describeDelay(expectedDay: string | undefined): Said {
   if (!expectedDay) return said('投票不按公告上的时间开始，开始时间待定。', 'The voting does not begin as this notice says; its start is not fixed.');
   const { zh, en } = dayNamed(expectedDay);
   return said(`投票预计推迟到${zh}开始，截止时间不变。`, `The voting is delayed, and expected on ${en}. Its end stays.`);
 }
 
-const HANGS = said('公示时间', 'Hangs out');
+const HANGS = said('公告上写的公示时间', 'Hangs out, as this notice has it');
 const VOTING = said('公告上写的投票时间', 'The voting, as this notice has it');
 /** What the days of a notice are, by its kind. */
 export const WINDOWS: Readonly<Record<string, Said>> = {
