@@ -4,7 +4,6 @@
 use std::collections::BTreeSet;
 
 use jiff::civil::Date;
-use serde_json::Value;
 
 use crate::assembly::course::{LegalPeriod, Phase};
 use crate::assembly::duties::{PhoneVotes, find_law};
@@ -20,7 +19,7 @@ use crate::flows::owners::sms_signature;
 use crate::flows::voting::doors::register;
 use crate::flows::voting::notices::{self, PostingStatus, RequiredNotice};
 use crate::flows::voting::polls::{Meeting, Poll, count_few_voters, local_day, read_history};
-use crate::flows::voting::{counting, documents, nominations, opening};
+use crate::flows::voting::{documents, nominations, opening};
 use crate::flows::{Context, Result};
 use crate::store::upkeep::erasure;
 use crate::store::{self, Millis, text_enum};
@@ -162,14 +161,11 @@ fn find_title_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Conce
 /// Checks that the officers of a newly elected committee have been recorded.
 pub(crate) fn find_officer_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
     let is_full_election = poll.election().is_some_and(|election| election.scope == Scope::Whole);
-    let is_due = is_full_election && matches!(poll.phase(), Phase::Published | Phase::Final);
+    let is_due = is_full_election && !poll.has_elected_nobody() && matches!(poll.phase(), Phase::Published | Phase::Final);
     if !is_due || !documents::list(ctx, poll, MEMBERS_FOLDER)?.is_empty() {
         return Ok(None);
     }
-    let certificate = counting::certified_result(ctx, &poll.row.id)?.payload;
-    let mut items = certificate.get("items").and_then(Value::as_array).into_iter().flatten();
-    let is_anyone_elected = items.any(|item| item.pointer("/readings/by_rule/elected/0").is_some());
-    Ok(is_anyone_elected.then_some(Concern::for_step(WarnedStep::File, Finding::OfficersMissing)))
+    Ok(Some(Concern::for_step(WarnedStep::File, Finding::OfficersMissing)))
 }
 
 /// Finds the questions whose text is missing or still the model's.

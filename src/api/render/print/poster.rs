@@ -147,7 +147,7 @@ impl Poster<'_> {
                     article {
                         @if let Some(candidate) = find_candidate(index).filter(|_| shows_faces) { (render_face(candidate, self.photos)) }
                         h3 { (render_label(&answer.name)) }
-                        p { b { @if by_lot.contains(&index) { "抽签当选" } @else { "当选" } } br; (render_weight(answer.votes.both)) }
+                        p { b { @if by_lot.contains(&index) { "抽签当选" } @else if reading.verdict == Verdict::TooFewElected { "过半，不就任" } @else { "当选" } } br; (render_weight(answer.votes.both)) }
                     }
                 }
             }

@@ -343,7 +343,7 @@ pub(super) const EXTEND_VOTING: Template = Template {
         title: ["来不及的话，请延长投票", "If time is short, extend the voting"],
         hint: ["只能延长一次，要在截止以前办", "It can be extended once, and only before its end"],
         button: ["去延长", "Extend"],
-        screen: Screen::Poll("turnout"),
+        screen: Screen::Poll("turnout?extend"),
     },
 };
 
@@ -368,8 +368,8 @@ pub(super) const CALL_TELLERS: Template = Template {
     wording: Wording {
         title: ["请计票人清点纸质选票", "Have the tellers count the paper ballots"],
         hint: [
-            "按《开箱计票公告》上的时间开箱；请他们用自己的账号登录",
-            "Open the boxes at the hour that the notice names. They sign in with their own accounts",
+            "公告过开箱时间的，按那个时间开箱；请他们用自己的账号登录",
+            "Open the boxes at the hour that was posted, if any. They sign in with their own accounts",
         ],
         button: ["看计票进展", "Follow the count"],
         screen: Screen::Poll("count"),

@@ -33,7 +33,7 @@ use crate::store::governance::duty_tick::DutyHolder;
 
 /// The count's task comes first, but ends the time for these records.
 const DELIVERIES_FIRST: Text = [
-    "开票以后就不能再补送达记录；送到了还没登记的，请先登记。",
+    "计票完成以后就不能再补送达记录；送到了还没登记的，请先登记。",
     "Deliveries cannot be recorded after the count, so record them first.",
 ];
 

@@ -17,9 +17,9 @@ pub(super) const ELECT_AGAIN: Template = Template {
     kind: TaskKind::Errand(Errand::ElectAgain),
     area: Area::Poll,
     roles: CHAIR,
-    stakes: Stakes::Usual,
+    stakes: Stakes::High,
     wording: Wording {
-        title: ["没有人当选：请重新选举", "Nobody is elected: hold the election again"],
+        title: ["这次选举没有成功：请重新选举", "The election has failed: hold it again"],
         hint: ["原来的事项和报名不用重填", "Its questions and nominations need not be entered again"],
         button: ["去重新选举", "Begin again"],
         screen: Screen::Poll(""),

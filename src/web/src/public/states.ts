@@ -90,7 +90,8 @@ export function opens(poll: Poll, part: Part, now: number): boolean {
     case 'participants':
       return reached(poll, 'published');
     case 'nominate':
-      return elects(poll) && (reached(poll, 'nominating') || poll.state === 'cancelled');
+      // A nomination that was taken over is there before the nominations open.
+      return elects(poll) && (reached(poll, 'nominating') || poll.state === 'cancelled' || poll.began_from !== undefined);
     default:
       return has(poll, part, now);
   }

@@ -123,7 +123,8 @@ impl<'s> Estate<'s> {
             let Some(task) = items(&list["tasks"]).iter().find(|task| task["urgency"] != "optional") else { return list };
             println!("{} {} {}", list["today"], task["key"], task["due"]);
             assert_ne!(task["key"], last_key, "it was done, and is still first: {task}");
-            assert_eq!(task["mine"], true, "{task}");
+            // The tellers' work is in the chair's list too, as theirs.
+            assert_eq!(task["mine"], task["roles"] != json!(["teller"]), "{task}");
             self.perform(task);
             self.done.insert(text(&task["kind"]).to_owned());
             last_key = task["key"].clone();

@@ -91,6 +91,7 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
     let (chair, path, community) = (&open.poll.chair, &open.poll.path, &open.poll.community);
     let checklist = chair.get(&format!("{path}/filing")).ok(200)["checklist"].to_string();
     assert!(checklist.contains("minutes") && !checklist.contains("当选名单"), "{checklist}");
+    assert!(!chair.get(&format!("{path}/road")).ok(200)["warnings"].to_string().contains("officers_missing"));
     let is_asked = || list_kinds(&read_list(chair, community)).contains(&"elect_again");
     let office = supervise(server, community);
     let key = find_task(&read_list(chair, community), "elect_again")["key"].clone();

@@ -91,7 +91,9 @@ const save = (): Promise<void> =>
         ><input v-model="fields.present" type="checkbox" :value="id" /><span>{{ name }}</span></label
       >
       <p>
-        <button type="button" class="small-button" @click="fields.present = toIds(meeting.members.filter((member) => !leavers.includes(member)))">{{ say(T.allCame) }}</button>
+        <button type="button" class="small-button" @click="fields.present = toIds(meeting.members.filter((member) => !leavers.includes(member)))">{{
+          say(T.allCame)
+        }}</button>
         <b role="status">{{ say(describeAttendance(presentMembers.length, meeting.needed.present)) }}</b>
       </p>
     </fieldset>

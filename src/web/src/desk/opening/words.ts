@@ -223,8 +223,8 @@ export const N = {
 export const S = {
   heading: said('打印通知单', 'Print the slips'),
   secret: said(
-    '通知单上的二维码就是投票资格码，谁拿到谁就能用。打印时请守在打印机旁，不要拍照、不要存成文件。每次打开都有记录。',
-    'The code on a slip is the credential: whoever has it can use it. Stay at the printer, take no photos, save no file. Each look is logged.',
+    '通知单上的二维码就是投票资格码，落到别人手里可能被冒用。打印时请守在打印机旁，不要拍照、不要存成文件。每次打开都有记录。',
+    'The code on a slip is the credential: in other hands it can be misused. Stay at the printer, take no photos, save no file. Each look is logged.',
   ),
   trial: said('先试印一张', 'Try one first'),
   trialHint: said('看看边距和二维码清不清楚，用手机扫一下。', 'See whether margins and code are right, and scan it with a phone.'),

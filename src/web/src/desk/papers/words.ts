@@ -241,8 +241,8 @@ export const BOXES = {
   none: said('计票人还没有登记开箱。', 'The tellers have not recorded it yet.'),
   time: said('开箱时间', 'Opened'),
   asFound: said(
-    '请到《开箱计票公告》上的时间再开箱。时间先填的是现在，请改成打开票箱的时间。封条照打开以前看到的填。',
-    'Open the boxes at the hour that the notice names. The present time is filled in; change it to when the boxes were opened. Describe the seals as they were before that.',
+    '公告过开箱时间的，请到那个时间再开箱。时间先填的是现在，请改成打开票箱的时间。封条照打开以前看到的填。',
+    'Open the boxes at the hour that was posted, if any. The present time is filled in; change it to when the boxes were opened. Describe the seals as they were before that.',
   ),
   place: said('开箱地点', 'Place'),
   which: said('哪几个票箱', 'Which boxes'),

@@ -157,14 +157,14 @@ async function done(): Promise<void> {
               }}</button
             >
             <button
-              v-else-if="leads && progress.road.can_repeat"
+              v-else-if="leads && progress.road.can_repeat && further.every(({ task }) => task.kind !== 'elect_again')"
               type="button"
               class="button"
               :class="{ main: first?.task.kind === 'elect_again' }"
               :disabled="sending"
               @click="beginAgain"
               >{{
-                say(progress.poll.decided_nothing ? T.repeat : T.repeatOpen)
+                say(progress.poll.decided_nothing ? T.repeat : first?.task.kind === 'elect_again' ? T.electAgain : T.repeatOpen)
               }}</button
             >
             <RouterLink v-else-if="progress.road.repeated_by" class="button" :to="linkTo('', community, progress.road.repeated_by)">{{
@@ -194,7 +194,19 @@ async function done(): Promise<void> {
         <section v-if="further.length > 0" class="card">
           <header><h2>{{ say(T.beside) }}</h2></header>
           <TaskLines :tasks="further" :poll="poll">
-            <template #button="{ line }"><StepButton v-if="line.task.mine && line.task.step" :progress="progress" :main="false" @done="refresh" /></template>
+            <template #button="{ line }">
+              <StepButton v-if="line.task.mine && line.task.step" :progress="progress" :main="false" @done="refresh" />
+              <button
+                v-else-if="line.task.mine && line.task.kind === 'elect_again'"
+                type="button"
+                class="small-button"
+                :disabled="sending"
+                @click="beginAgain"
+                >{{
+                  say(T.electAgain)
+                }}</button
+              >
+            </template>
           </TaskLines>
         </section>
         <LossPart v-if="['open', 'closed', 'counted', 'published'].includes(state)" :key="state" :poll="poll" />

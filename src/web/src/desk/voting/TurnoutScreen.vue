@@ -2,6 +2,7 @@
 /** 投票情况: turnout by day, what is missing in people and area, where to go tonight, reminders, and the extension. */
 import { CalendarPlus, DoorOpen, Download, MessageSquareText, RefreshCw, Table2 } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
+import { useRoute } from 'vue-router';
 import { ask } from '../../base/asked.ts';
 import { area } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
@@ -61,7 +62,8 @@ const seesPart = computed(() => !roles.value.some((role) => ['chair', 'member', 
 const { sending, problem, send } = useForm();
 const save = (): Promise<void> => send(() => saveSheet(`/api/v1/communities/${community}/polls/${poll}/turnout`, say(T.turnout)));
 
-const extending = ref(false);
+// A task's link opens the dialog.
+const extending = ref('extend' in useRoute().query);
 /** The stair to be reminded, while its dialog is open. */
 const toRemind = shallowRef<OpenStair>();
 const firstOpen = computed(() => asked.value?.ranked.find(({ open }) => open.people > 0));
@@ -140,7 +142,12 @@ async function refresh(): Promise<void> {
         </div>
         <p v-if="leads"><RouterLink :to="linkTo('messages', community)">{{ say(T.messages) }}</RouterLink></p>
       </FoldPart>
-      <ExtendDialog v-if="extending" :progress="value.progress" @close="extending = false" @done="refresh" />
+      <ExtendDialog
+        v-if="extending && leads && value.progress.road.voting?.extend_until"
+        :progress="value.progress"
+        @close="extending = false"
+        @done="refresh"
+      />
       <RemindDialog
         v-if="toRemind"
         :community="community"

@@ -71,6 +71,7 @@ const withdraw = (): Promise<void> =>
         ><li v-for="reason in own.reasons" :key="reason">{{ say(REASONS[reason] ?? said(reason, reason)) }}</li></ul
       >
     </template>
+    <p v-if="poll.state === 'roll_published' && poll.round === 1">{{ say(W.notYetOpen) }}</p>
     <p v-if="own.stays_on_ballot">{{ say(W.stays) }}</p>
     <p v-if="own.standing === 'in_review'" class="small">{{ isToldBySms('nomination') ? say(W.toldBySms) : '' }} {{ say(W.later) }}</p>
     <p class="small soft">{{ groupedSerial(own.number) }}</p>

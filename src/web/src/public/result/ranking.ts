@@ -2,7 +2,8 @@
 import type { Schema } from '../../base/asked.ts';
 import type { Committee } from './shape.ts';
 
-export type Standing = 'elected' | 'drawn' | 'alternate' | 'tied' | 'struck' | 'outranked' | 'notElected' | 'fewPeople' | 'littleArea' | 'fewOfBoth';
+export type Standing =
+  'elected' | 'unseated' | 'drawn' | 'alternate' | 'tied' | 'struck' | 'outranked' | 'notElected' | 'fewPeople' | 'littleArea' | 'fewOfBoth';
 
 export interface Ranked {
   /** In the published order, from 0. */
@@ -20,7 +21,7 @@ export const hasSeat = ({ standing }: Ranked): boolean => standing === 'elected'
 
 function standingOf({ by_rule: reading }: Committee['readings'], position: number, name: string, lot: Lot): Standing {
   if (reading.verdict === 'too_few_took_part') return 'notElected';
-  if (reading.elected.includes(position)) return 'elected';
+  if (reading.elected.includes(position)) return reading.verdict === 'too_few_elected' ? 'unseated' : 'elected';
   const settled = lot?.settled ?? [];
   if (settled.some(({ seats }) => seats.includes(name))) return 'drawn';
   if (reading.alternates.includes(position) || settled.some(({ alternates }) => alternates.includes(name))) return 'alternate';

@@ -86,7 +86,10 @@ const join = (parts: readonly Said[], zh: string, en: string): Said => said(part
 function electionSaid(outcome: Outcome): { done?: Said; open?: Said } {
   if (outcome.type !== 'committee' || outcome.verdict === 'too_few_took_part') return {};
   if (outcome.verdict === 'too_few_elected') {
-    const open = said('得票过半的候选人不足最低人数。', 'Fewer candidates than a committee needs have both majorities.');
+    const open = said(
+      '得票过半的候选人不足最低人数，他们也不就任，要重新选举。',
+      'Too few candidates have both majorities, so none takes a seat. It takes a new election.',
+    );
     return { done: said('业主委员会未能产生', 'no committee is elected'), open };
   }
   const [elected, left] = [String(outcome.elected), outcome.seats - outcome.elected];

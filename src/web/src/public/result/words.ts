@@ -53,6 +53,7 @@ export const W = {
 
 export const STANDINGS: Readonly<Record<Standing, Said>> = {
   elected: said('当选', 'elected'),
+  unseated: said('过半，不就任', 'a majority, no seat'),
   drawn: said('抽签当选', 'elected by lot'),
   alternate: said('候补', 'alternate'),
   tied: said('得票相同', 'tied'),

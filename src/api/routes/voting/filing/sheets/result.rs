@@ -53,7 +53,8 @@ fn format_verdict(item: &ItemTotals) -> String {
     }
     let names: Vec<&str> =
         outcome.elected.iter().filter_map(|i| item.options.get(*i)).map(|option| option.name.as_str()).collect();
-    if names.is_empty() { verdict.to_owned() } else { format!("{verdict}。当选：{}", names.join("、")) }
+    let label = if outcome.verdict == Verdict::TooFewElected { "过半，不就任" } else { "当选" };
+    if names.is_empty() { verdict.to_owned() } else { format!("{verdict}。{label}：{}", names.join("、")) }
 }
 
 /// Returns the answers in the published order. The spreadsheet uses this order.
@@ -80,6 +81,7 @@ fn rank_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
         (rank, Reverse((answer.votes.both.people, answer.votes.both.area)))
     });
     let seat_label = |i: usize| match (elected.contains(&i), alternates.contains(&i)) {
+        (true, _) if item.readings.by_rule.verdict == Verdict::TooFewElected => "（过半，不就任）",
         (true, _) => "（当选）",
         (false, true) => "（候补）",
         (false, false) => "",
