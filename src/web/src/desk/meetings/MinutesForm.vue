@@ -17,7 +17,7 @@ import { computeVerdict, suggestsOwnersMatter, type Answer, type Meeting } from 
 import { toUpdateParams } from './requests.ts';
 import './meetings.css';
 import QuorumNote from './QuorumNote.vue';
-import { ANSWERS, describeVoteCount, describeAttendance, describeVerdict, resolutionLabel, T, addVoteLabel, type VerdictTag } from './words.ts';
+import { ANSWERS, describeVoteCount, describeAttendance, describeVerdict, resolutionLabel, T, addVoteLabel, type VerdictTag, warnOfLeaver } from './words.ts';
 
 interface Vote {
   /** The agenda item that the vote was created from. */
@@ -86,7 +86,7 @@ const save = (): Promise<void> =>
       <legend>{{ say(T.membersPresent) }}</legend>
       <p v-if="meeting.needed.absent_votes" class="hint">{{ say(T.absentMayVote) }}<br />{{ say(citeLaw(meeting.needed.absent_votes)) }}</p>
       <p v-else class="hint">{{ say(T.noProxy) }}</p>
-      <p v-for="{ id, name } in leavers" :key="id" class="panel warn">{{ say(T.leftBefore(name)) }}</p>
+      <p v-for="{ id, name } in leavers" :key="id" class="panel warn">{{ say(warnOfLeaver(name)) }}</p>
       <label v-for="{ id, name } in meeting.members" :key="id" class="choice"
         ><input v-model="fields.present" type="checkbox" :value="id" /><span>{{ name }}</span></label
       >

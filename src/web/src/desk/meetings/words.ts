@@ -87,11 +87,6 @@ export const T = {
   recordMinutes: said('填写会议记录', 'Enter the minutes'),
   recordHint: said('勾选谁来了、每项决定各人怎么表决，系统会算出是否通过。', 'Tick who came and how each voted; the verdicts follow.'),
   changeMinutes: said('修改会议记录', 'Change the minutes'),
-  leftBefore: (name: string): Said =>
-    said(
-      `${name}在这次会以前已经离任，但会后才登记，所以仍算在全体委员里。本人没有到会的，不要勾选。`,
-      `${name} left before this meeting, but that was entered afterwards, so the seat still counts. Tick it only if they came.`,
-    ),
   membersPresent: said('到会的委员', 'Members who came'),
   noProxy: said('只勾选本人到会的。委员不能委托别人开会、表决或者签字。', 'Tick only those who came in person. Nobody can attend, vote or sign for a member.'),
   absentMayVote: said(
@@ -252,4 +247,10 @@ export const warnOfShortNotice = (due: Said): Said =>
   said(
     `议程本应最晚 ${due.zh}公告。不是首次会议或者急事的，请把会议改晚一些；仍然公告的，会议记录会写明实际的公告日期。`,
     `The agenda was due by ${due.en}. Unless the meeting is the first or urgent, move it; otherwise the minutes name the day of posting.`,
+  );
+
+export const warnOfLeaver = (name: string): Said =>
+  said(
+    `${name}在这次会以前已经离任，但会后才登记，所以仍算在全体委员里。本人没有到会的，不要勾选。`,
+    `${name} left before this meeting, but that was entered afterwards, so the seat still counts. Tick it only if they came.`,
   );
