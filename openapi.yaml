@@ -40883,6 +40883,11 @@ components:
           items:
             type: string
           description: The ids of the members whom the poll proposes to recall.
+        seats:
+          type: integer
+          format: int32
+          description: The number of seats that it elects. A by-election does not cover a seat that became vacant later.
+          minimum: 0
         title:
           type: string
     TermProposal:

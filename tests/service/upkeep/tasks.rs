@@ -252,6 +252,30 @@ fn a_chair_who_reviews_alone_is_led_to_invite_a_member(server: &Server) {
     assert_ne!(task["urgency"], "optional");
 }
 
+fn a_second_vacancy_reaches_the_by_election_and_its_call(server: &Server) {
+    let by_election =
+        |seats: u16| json!({ "type": "committee", "title": "补选", "scope": "vacancies", "seats": seats, "alternates": 0 });
+    let stage = Stage::new(server, &[by_election(1)]);
+    let (chair, poll, community) = (&stage.chair, &stage.poll, stage.community.rsplit('/').next().unwrap());
+    let version = chair.takes(community, ROLL.as_bytes())["id"].clone();
+    let term = enter_resignation(server, chair, community, 5);
+    for (step, body) in
+        [("publish-roll", json!({ "roll_version": version })), ("open-nomination", json!({ "override_reason": "街道同意" }))]
+    {
+        chair.request("POST", &format!("{poll}/{step}")).header("If-Match", &chair.get(poll).etag()).json(&body).send().ok(200);
+    }
+    freeze_notice(chair, poll, "call_for_candidates");
+    let read_marks = || ["add_seats", "correct_call"].map(|kind| list_kinds(&read_list(chair, community)).contains(&kind));
+    assert_eq!(read_marks(), [false, false]);
+
+    let members = current(chair, community)["members"].take();
+    let leaver = members.as_array().unwrap().iter().find(|member| member["name"] == "孙七").unwrap();
+    chair.post(&format!("{term}/events"), &json!({ "kind": "resigned", "member": leaver["id"] })).ok(201);
+    assert_eq!((read_marks(), &current(chair, community)["outlook"]["polls"][0]["seats"]), ([true, false], &json!(1)));
+    chair.put(poll, &chair.get(poll).etag(), &json!({ "title": "补选", "items": [by_election(2)] })).ok(200);
+    assert_eq!(read_marks(), [false, true]);
+}
+
 fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
     let mut poll = Announced::new(server);
     let community = poll.community.clone();
@@ -572,6 +596,7 @@ stories!(
     what_stops_a_vote_comes_first_here_and_in_the_overview,
     a_duty_is_ticked_or_handed_on_to_its_draft_and_a_sale_reaches_the_roll,
     a_chair_who_reviews_alone_is_led_to_invite_a_member,
+    a_second_vacancy_reaches_the_by_election_and_its_call,
     a_vote_that_never_began_can_only_be_cancelled,
     homes_without_a_delivery_have_one_count_until_the_votes_are_counted
 );

@@ -38,6 +38,8 @@ pub(crate) struct RunningPoll {
     pub(crate) title: String,
     pub(crate) purpose: PollPurpose,
     pub(crate) is_public: bool,
+    /// The number of seats that it elects.
+    pub(crate) seats: Option<u16>,
     /// The ids of the members whom the poll proposes to recall.
     pub(crate) recalled: Vec<String>,
     /// Those of them whom it binds today: all if the poll is public, and otherwise those whose draft is recent.
@@ -101,7 +103,9 @@ pub(crate) fn list_running_polls(ctx: &mut Context<'_>, stored_term: &StoredTerm
             let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
             bound.retain(|member| stored_term.term.is_bound_by_draft((&row.id, created_on), member, today));
         }
-        running_polls.push(RunningPoll { id: row.id, title: row.title, purpose, is_public, recalled, bound });
+        let seats =
+            items.iter().find_map(|item| if let AgendaItem::Committee(election) = item { Some(election.seats) } else { None });
+        running_polls.push(RunningPoll { id: row.id, title: row.title, purpose, is_public, seats, recalled, bound });
     }
     Ok(running_polls)
 }

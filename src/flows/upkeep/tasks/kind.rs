@@ -21,6 +21,8 @@ pub(crate) enum Errand {
     FinishQuestions,
     CheckRoll,
     FindCandidates,
+    AddSeats,
+    CorrectCall,
     PublishRoll,
     OpenNomination,
     PublishCandidates,

@@ -24,6 +24,7 @@ mod polls;
 mod repeats;
 mod road;
 mod running;
+mod seats;
 mod summary;
 mod task;
 mod term;

@@ -21,7 +21,7 @@ use crate::flows::upkeep::tasks::kind::TaskKind;
 use crate::flows::upkeep::tasks::objections::date_objections;
 use crate::flows::upkeep::tasks::petitions::{self, PetitionPlan};
 use crate::flows::upkeep::tasks::task::{Stakes, Task};
-use crate::flows::upkeep::tasks::{doors, papers, poll_words as words, road};
+use crate::flows::upkeep::tasks::{doors, papers, poll_words as words, road, seats};
 use crate::flows::voting::casting::requests;
 use crate::flows::voting::notices::{PostingStatus, RequiredNotice};
 use crate::flows::voting::polls::{self, Poll};
@@ -112,6 +112,9 @@ pub(super) fn list_poll_tasks(
         return Ok(vec![task.with_poll(poll).offer_to(if is_recalled { &[] } else { access.roles() })]);
     }
     let mut tasks = Vec::from_iter(find_question_task(poll));
+    if oversees {
+        tasks.extend(seats::find_seat_task(ctx, poll)?);
+    }
     if oversees || access.roles().contains(&Role::Canvasser) {
         tasks.extend(doors::list_door_tasks(ctx, &facts)?);
     }

@@ -16237,6 +16237,11 @@ export interface components {
             purpose: "recall" | "by_election" | "renewal";
             /** @description The ids of the members whom the poll proposes to recall. */
             recalled: string[];
+            /**
+             * Format: int32
+             * @description The number of seats that it elects. A by-election does not cover a seat that became vacant later.
+             */
+            seats?: number;
             title: string;
         };
         /** @description A change of the committee that waits for a second party. */

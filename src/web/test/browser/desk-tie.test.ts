@@ -95,7 +95,7 @@ it('an election without a winner has no filing, and is repeated from 今天', as
   await page.getByRole('link', { name: /^今天/ }).first().click();
   await page.getByRole('link', { name: /^去重新选举/ }).click();
   await inspect(page, 'elected-nobody');
-  await presses(page, '用这些内容重新表决');
+  await presses(page, '新建一次选举');
   await page.getByText('新的表决已经建好').waitFor();
   // The new vote has taken the place of the failed one.
   await page.getByRole('link', { name: /^今天/ }).first().click();

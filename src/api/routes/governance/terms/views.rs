@@ -140,6 +140,9 @@ struct TermPoll {
     id: String,
     title: String,
     purpose: PollPurpose,
+    /// The number of seats that it elects. A by-election does not cover a seat that became vacant later.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    seats: Option<u16>,
     /// The ids of the members whom the poll proposes to recall.
     recalled: Vec<String>,
     /// Those of them whom it binds today. A draft binds only for 30 days.
@@ -185,7 +188,14 @@ impl TermOutlook {
                 (law.due(open_duty.duty, open_duty.since)?.to_string(), Citation::new(law.duty(open_duty.duty)?));
             Some(TermDuty { duty: open_duty.duty, due, event: open_duty.event, member: open_duty.member, citation })
         });
-        let to_poll = |RunningPoll { id, title, purpose, recalled, bound, .. }| TermPoll { id, title, purpose, recalled, bound };
+        let to_poll = |RunningPoll { id, title, purpose, seats, recalled, bound, .. }| TermPoll {
+            id,
+            title,
+            purpose,
+            seats,
+            recalled,
+            bound,
+        };
         Ok(Self {
             today: today.to_string(),
             duties: duties.collect(),

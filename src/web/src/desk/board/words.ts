@@ -74,8 +74,8 @@ export const T = {
   delayedTitle: (poll: string): Said => said(`关于《${poll}》推迟开始投票的通知`, `“${poll}”: the voting begins later`),
   delayedText: (poll: string, planned: string, expected: string, end: string): Said =>
     said(
-      `《${poll}》原定 ${planned} 开始投票。因为会议公告贴晚了，要等公告期满，投票预计推迟到${expected}开始。\n截止时间不变，仍是 ${end}。\n会议公告的其他内容不变；已经收到的投票通知单照常有效，请留好。`,
-      `The voting on “${poll}” was to begin on ${planned}. Its notice was hung late, so it is expected to begin on ${expected}.\nIt still ends on ${end}.\nAll else in the notice stands, and slips stay valid.`,
+      `《${poll}》原定 ${planned} 开始投票。因为会议公告贴晚了，要等公告期满，投票预计推迟到${expected}开始。\n截止时间不变，仍是 ${end}。\n对会议公告有异议的，可以提到投票开始以前，其他内容不变；推迟不影响已经收到的投票通知单。`,
+      `The voting on “${poll}” was to begin on ${planned}. Its notice was hung late, so it is expected to begin on ${expected}.\nIt still ends on ${end}.\nObjections to the notice can be raised until the voting begins. All else stands, and the delay voids no slip.`,
     ),
   delayedWord: said('推迟', 'delayed'),
   isDelayed: (poll: string): Said => said(`《${poll}》推迟开始投票。`, `The voting on “${poll}” is delayed.`),

@@ -32,8 +32,8 @@ export const T = {
   callAssembly: said('按这份联名新建表决', 'Begin a poll on this petition'),
   toCancelled: said('重新发起第一步：看上次的表决', 'To begin again, first see the cancelled vote'),
   checkQuestion: said(
-    '请对照联名的内容（在“说明”里），写好或核对选票上的问题，再选对是哪一类事。',
-    'Write or check the ballot’s question against the petition, which is quoted in the text. Then choose its kind of matter.',
+    '请对照联名的内容（在“说明”里），把选票上的问题写完整（比如修什么、在哪里），再选对是哪一类事。',
+    'Complete the ballot’s question from the petition, which is quoted in the text: say what, and where. Then choose its kind of matter.',
   ),
   toPoll: said('已经新建了表决，看进度', 'See the poll that answers it'),
   extraordinaryAssembly: said('临时会议', 'Extraordinary assembly'),

@@ -164,7 +164,7 @@ async function done(): Promise<void> {
               :disabled="sending"
               @click="beginAgain"
               >{{
-                say(progress.poll.decided_nothing ? T.repeat : first?.task.kind === 'elect_again' ? T.electAgain : T.repeatOpen)
+                say(first?.task.kind === 'elect_again' ? T.electAgain : progress.poll.decided_nothing ? T.repeat : T.repeatOpen)
               }}</button
             >
             <RouterLink v-else-if="progress.road.repeated_by" class="button" :to="linkTo('', community, progress.road.repeated_by)">{{

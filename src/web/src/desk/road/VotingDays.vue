@@ -13,7 +13,7 @@ const { plan } = defineProps<{ plan: readonly Schema<'PlanStage'>[] }>();
 
 const countDays = (days: number): string => `${days} ${days === 1 ? 'day' : 'days'}`;
 const lasting = (name: Said, days: number): Said => said(`${name.zh} ${days} 天`, `${name.en}: ${countDays(days)}`);
-const postWithin = (days: number): Said => said(`${days} 天内贴好`, `Post within ${countDays(days)}`);
+const postWithin = (days: number): Said => said(`留给张贴 ${days} 天`, `${countDays(days)} for posting`);
 
 function part(kind: string, nameFor: (days: number) => Said, first: number, last: number): { kind: string; name: Said; range: Said }[] {
   const [days, from, until] = [last - first + 1, short(nameDay(first)), short(nameDay(last))];

@@ -20,6 +20,9 @@ defineEmits<{ act: [Action] }>();
 const members = computed(() => listSittingMembers(term));
 const tiedCount = computed(() => Math.max(0, term.seats - members.value.length - outlook.vacancies));
 const election = computed(() => outlook.polls.find(({ purpose }) => purpose !== 'recall'));
+/** A by-election is for the seats that were left first, which stand last. */
+const isElected = (index: number): boolean =>
+  election.value !== undefined && (election.value.purpose === 'renewal' || index >= outlook.vacancies - (election.value.seats ?? 0));
 const nextAlternate = computed(() => findMember(term, outlook.next_alternate));
 /** The seats that were left last are the ones still empty. A seat that nobody won has no cause. */
 const vacancies = computed(() => {
@@ -64,12 +67,12 @@ function findWarning(member: Member): Said | undefined {
       <span class="face"><AppIcon :icon="UserRoundPlus" /></span>
       <h2>{{ say(T.vacant) }}</h2>
       <p v-if="cause" class="soft">{{ say(cause) }}</p>
-      <span class="tag">{{ say(election ? T.electing : T.unfilled) }}</span>
-      <footer v-if="election"><RouterLink :to="linkTo('', community, election.id)">{{ say(T.seeElection) }}</RouterLink></footer>
+      <span class="tag">{{ say(isElected(index) ? T.electing : T.unfilled) }}</span>
+      <footer v-if="election && isElected(index)"><RouterLink :to="linkTo('', community, election.id)">{{ say(T.seeElection) }}</RouterLink></footer>
       <footer v-else-if="nextAlternate && index === 0 && isAllowed('step_in')">
         <button type="button" @click="$emit('act', { kind: 'step_in', member: nextAlternate })">{{ say(describeStepIn(nextAlternate.name)) }}</button>
       </footer>
-      <footer v-else-if="isAllowed('by_election')">
+      <footer v-else-if="!election && isAllowed('by_election')">
         <button type="button" @click="$emit('act', { kind: 'by_election' })">{{ say(T.byElection) }}</button>
       </footer>
     </li>

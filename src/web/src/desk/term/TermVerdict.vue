@@ -21,7 +21,8 @@ const note = computed((): Said => {
   if (term.has_ended) return VERDICTS.ended;
   if (outlook.has_too_few) return VERDICTS.tooFew;
   if (outlook.polls.some(({ purpose }) => purpose === 'renewal')) return VERDICTS.renewing;
-  if (outlook.polls.some(({ purpose }) => purpose === 'by_election')) return VERDICTS.filling;
+  const byElection = outlook.polls.find(({ purpose }) => purpose === 'by_election');
+  if (byElection) return (byElection.seats ?? 0) < outlook.vacancies ? VERDICTS.fillingSome : VERDICTS.filling;
   if (outlook.tied_poll) return VERDICTS.tied;
   return outlook.vacancies > 0 ? VERDICTS.vacant : VERDICTS.complete;
 });

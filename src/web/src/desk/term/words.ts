@@ -192,6 +192,7 @@ export const T = {
 export const VERDICTS = {
   complete: said('委员齐全。', 'The committee is complete.'),
   vacant: said('空缺还没有补上。', 'A vacancy is still to be filled.'),
+  fillingSome: said('正在补选，但名额比空缺少。', 'A by-election is under way, but not for every vacant seat.'),
   filling: said('空缺正在补选。', 'A by-election is under way.'),
   tied: said('得票相同，还有席位没有定下来。', 'A tie leaves seats open.'),
   renewing: said('正在换届。', 'The next committee is being elected.'),
