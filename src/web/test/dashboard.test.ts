@@ -118,6 +118,8 @@ it('a vote that decided nothing offers no filing, and is not called final', () =
   const progress = at({ state: 'final', can_repeat: true, next: { action: 'file', ready: true, blockers: [] } });
   const undecided = { ...progress, poll: { ...progress.poll, decided_nothing: true } };
   expect(withoutTask(progress)).toMatchObject({ heading: { zh: '结果已经生效' }, step: 'aside' });
+  const filing = createTask('file_result', { poll: 'p' });
+  expect(findNextStep(progress, ['chair'], filing, [filing]).step).toBeUndefined();
   const { heading, lines, step } = withoutTask(undecided);
   expect([heading.zh, lines.length, step]).toEqual(['这次表决没有形成决定', 2, undefined]);
   expect(writePollPost(undecided)?.lines.join()).toContain('没有形成决定');

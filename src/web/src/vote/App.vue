@@ -37,6 +37,8 @@ const reached = computed(() => (state.screen === 'review' ? state.asks.length : 
 const chosen = computed(() => ['item', 'review'].includes(state.screen) && state.choices.some((choice) => choice !== null));
 /** Who has voted, perhaps without being told the truth, or comes too late is not sent for a paper ballot. */
 const paper = computed(() => !['voted_already', 'voted_on_paper', 'voting_ended', 'poll_cancelled', 'receipt_false'].includes(state.trouble?.code ?? ''));
+/** The help is about how to vote. */
+const isOver = computed(() => ['voting_ended', 'poll_cancelled'].includes(state.trouble?.code ?? ''));
 const asides = computed(() => state.aside === undefined && !['loading', 'casting', 'done', 'check'].includes(state.screen));
 
 /**
@@ -98,7 +100,7 @@ async function openRemote(): Promise<void> {
       </template>
       <div v-if="asides" class="ways">
         <GoButton v-if="paper" :icon="Mail" @click="state.aside = 'paper'">{{ say(W.paper) }}</GoButton>
-        <GoButton :icon="Phone" @click="state.aside = 'help'">{{ say(W.help) }}</GoButton>
+        <GoButton v-if="!isOver" :icon="Phone" @click="state.aside = 'help'">{{ say(W.help) }}</GoButton>
         <ReminderPart v-if="state.screen === 'whose' && !state.session?.counts" />
         <GoButton v-if="['whose', 'review'].includes(state.screen)" :icon="Eye" @click="state.aside = 'secrecy'">{{ say(W.secrecy) }}</GoButton>
         <button v-if="chosen" type="button" class="quiet" @click="clearChoices">{{ say(W.clear) }}</button>

@@ -137,7 +137,8 @@ function addToTask({ kind, days_left: daysLeft }: Task, roles: readonly Role[]):
 export function findNextStep(progress: Progress, roles: readonly Role[], first: Task | undefined, tasks: readonly Task[]): NextStep {
   const { poll, road } = progress;
   const byState = findByState(progress, roles);
-  const isStepListed = tasks.some(({ step, kind }) => step !== undefined || kind === 'publish_candidates');
+  // These lead to the step by a screen of their own. 记下已经备案 beside the filing's task would be read as “handed in”.
+  const isStepListed = tasks.some(({ step, kind }) => step !== undefined || ['publish_candidates', 'file_result'].includes(kind));
   const name = (road.next && STEPS[road.next.action]) ?? T.next;
   // A step that the service does not advise yet stays possible, as a side button.
   const stepName = byState.step === 'main' ? said(`仍要${name.zh}`, `${name.en} nevertheless`) : byState.stepName;

@@ -30,7 +30,7 @@ export const T = {
   calendar: said('日程', 'Calendar'),
   votingDays: said('投票期', 'voting'),
   postedDays: said('公示、公告期', 'on display'),
-  expectedDays: said('预计的公示期', 'on display, estimated'),
+  expectedDays: said('贴好后公示（预计）', 'on display once hung'),
 
   noPoll: said('这个小区现在没有进行中的业主大会表决。', 'No vote of the assembly is under way in this estate.'),
   toFiled: said('看以往的表决', 'See past votes'),
