@@ -96,7 +96,7 @@ async function showMinutes(): Promise<void> {
       <button type="button" class="button" :class="{ main: verdict.next === 'download' }" :disabled="sending" @click="save"
         ><AppIcon :icon="Download" />{{ say(T.download) }}</button
       >
-      <button v-if="!own.decided_nothing" type="button" class="button" :class="{ main: verdict.next === 'print' }" :disabled="sending" @click="beginPrinting"
+      <button type="button" class="button" :class="{ main: verdict.next === 'print' }" :disabled="sending" @click="beginPrinting"
         ><AppIcon :icon="Printer" />{{ say(T.printAll) }}</button
       >
     </PageActions>

@@ -28,7 +28,7 @@ export function judgeFiling(state: string, { checklist, gaps, dealings }: Schema
   if (isUndecided)
     return settled(
       said('没有形成决定，不用备案', 'Nothing is decided, so nothing is filed'),
-      said('请把结果告诉街道。要留底的，可以下载全部材料。', 'Tell the office the result. You can download all papers to keep.'),
+      said('请把结果告诉街道。要留底的，可以下载或打印全部材料。', 'Tell the office the result. You can download or print all papers to keep.'),
     );
   if (!isCounted(state))
     return settled(
