@@ -62,7 +62,7 @@ it('the notice of the meeting calls the days of the voting that, and prints no h
   const { items } = await program.ok<{ items: { kind: string; digest: string }[] }>('GET', `/api/v1/public/polls/${stage.poll}/notices`);
   const digest = items.find(({ kind }) => kind === 'meeting')?.digest ?? '';
   await reader.visit(`#/notices/${digest}`, PHONE, async (page) => {
-    await page.getByText(/^投票时间 .+ – /).waitFor();
+    await page.getByText(/^公告上写的投票时间 .+ – /).waitFor();
     expect(await text(page)).not.toContain('公示时间');
   });
   const page = await browser.newPage();
