@@ -69,7 +69,7 @@ impl<'s> Estate<'s> {
             }
             "remind_voters" => self.vote(poll),
             "print_papers" => {
-                drop(self.sign_in(&self.tellers[0].login).post(&format!("{path}/papers"), &json!({ "count": 1 })).ok(201))
+                self.sign_in(&self.tellers[0].login).post(&format!("{path}/papers"), &json!({ "count": 1 })).ok(201);
             }
             "finish_count" => {
                 let mut open = self.voting.take().unwrap();
