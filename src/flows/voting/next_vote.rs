@@ -3,16 +3,14 @@
 //! The roll is the estate's newest, as for any poll. Of the trustees only the names are proposed: keys and links belong to one
 //! poll. What was erased with the earlier poll's personal data (contact, notices, appointments) is simply not there to take over.
 
-use serde_json::Value;
-
 use crate::assembly::convener::Convener;
 use crate::assembly::course::Phase;
 use crate::flows::accounts::estate_rules::{self, StartingRules};
 use crate::flows::accounts::roles::Role;
 use crate::flows::accounts::{committee, communities};
 use crate::flows::owners::rolls;
+use crate::flows::voting::notices;
 use crate::flows::voting::polls::{self, Poll, PollContent};
-use crate::flows::voting::{counting, notices};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, Right};
 use crate::store::accounts::membership;
 use crate::store::upkeep::erasure;
@@ -88,13 +86,8 @@ fn propose_convener(ctx: &mut Context<'_>, last: &Poll) -> Result<Convener> {
         Err(error) => return Err(error),
     }
     // An election whose result is public but not final has no term yet.
-    if last.election().is_none() || !matches!(last.phase(), Phase::Published | Phase::Final | Phase::Filed) {
-        return Ok(last.origin.convener);
-    }
-    let certificate = counting::certified_result(ctx, &last.row.id)?.payload;
-    let items = certificate.get("items").and_then(Value::as_array).into_iter().flatten();
-    let mut verdicts = items.filter_map(|item| item.pointer("/readings/by_rule/verdict")?.as_str());
-    let has_committee = verdicts.any(|verdict| matches!(verdict, "complete" | "seats_empty" | "tied"));
+    let is_published = matches!(last.phase(), Phase::Published | Phase::Final | Phase::Filed);
+    let has_committee = is_published && last.election().is_some() && !last.has_elected_nobody();
     Ok(if has_committee { Convener::OwnersCommittee } else { last.origin.convener })
 }
 

@@ -51,8 +51,8 @@ pub(crate) fn load_decisions(ctx: &mut Context<'_>, polls: &mut [Poll]) -> Resul
     Ok(())
 }
 
-/// Reads a certificate without checking its signature, which would take statements for each poll. Only reminders and hints depend on
-/// it: a result is always shown from the checked certificate.
+/// Reads a certificate without checking its signature, which would take statements for each poll. Tasks, tags and proposals depend on
+/// it. A result's figures and a term's members always come from the checked certificate.
 pub(crate) fn read_decisions(certificate: &str) -> Result<Vec<ItemDecision>> {
     let payload = certificate.split('.').nth(1).ok_or(Fault::Impossible("a certificate without a payload"))?;
     let payload = URL_SAFE_NO_PAD.decode(payload).or_fault("a certificate that is not base64url")?;
