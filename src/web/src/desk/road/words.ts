@@ -126,8 +126,8 @@ export const T = {
     'What is undecided can be asked again. Its texts are taken along, and all is published for its whole period again.',
   ),
   repeatBegun: said(
-    '新的表决已经建好。请核对内容；抄过来的报名换了新编号，请问问他们是不是还参选。',
-    'The new vote is made. Check its texts. Copied nominations have new numbers; ask whether they still stand.',
+    '新的表决已经建好。请核对内容；有报名抄过来的，换了新编号，请问问他们是不是还参选。',
+    'The new vote is made. Check its texts. Any copied nominations have new numbers; ask whether they still stand.',
   ),
   toRepeat: said('去看重新发起的表决', 'To the new vote'),
   ended: said('结束', 'Ended'),

@@ -63,7 +63,7 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
     </section>
     <AskedPart v-else-if="reached(poll, 'published')" :asked="result">
       <RoundLinks v-if="poll.repeated_by" :poll="poll" />
-      <p v-else-if="isUndecided(poll)" class="card">{{ say(W.mayBeRepeated) }}</p>
+      <p v-else-if="isUndecided(poll) && !poll.run_off" class="card">{{ say(W.mayBeRepeated) }}</p>
       <ResultCards v-if="result.value" :summary="result.value" />
     </AskedPart>
     <template v-else>
