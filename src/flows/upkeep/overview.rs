@@ -118,8 +118,11 @@ impl EstateOverview {
 
     /// The overdue deadlines, or the overdue tasks if those are more: a voting's preparations are no deadline.
     pub(crate) fn count_overdue(&self) -> usize {
-        let is_late = |task: &&Task| task.due.is_some_and(|due| due < self.today);
-        self.overdue_deadlines().count().max(self.tasks.iter().filter(is_late).count())
+        self.overdue_deadlines().count().max(self.overdue_tasks().count())
+    }
+
+    pub(crate) fn overdue_tasks(&self) -> impl Iterator<Item = &Task> {
+        self.tasks.iter().filter(|task| task.due.is_some_and(|due| due < self.today))
     }
 
     pub(crate) fn is_overdue(&self) -> bool {
@@ -184,15 +187,17 @@ fn group_by<T>(rows: Vec<T>, key: impl Fn(&T) -> &String) -> HashMap<String, Vec
     groups
 }
 
-/// Builds the active polls of some estates, each with its extent, its first round, its decisions and its meeting's notice.
+/// Builds the active polls of some estates, each with its extent, its first round, its petition, its decisions and its meeting's notice.
 fn load_polls(ctx: &mut Context<'_>, estates: &[&str]) -> Result<Vec<Poll>> {
     let mut rows = overview::active_polls(ctx.conn, estates)?;
     rows.sort_by(|one, other| (one.created_at, &one.id).cmp(&(other.created_at, &other.id)));
     let ids: Vec<&str> = rows.iter().map(|row| row.id.as_str()).collect();
     let mut agendas = group_by(overview::list_agendas(ctx.conn, &ids)?, |agenda| &agenda.poll_id);
+    let mut petitions: HashMap<_, _> = overview::list_petition_answers(ctx.conn, &ids)?.into_iter().collect();
     let mut polls = Vec::new();
     for row in rows {
         let mut poll = Poll::from_row(row)?;
+        poll.origin.petition_id = petitions.remove(&poll.row.id).flatten();
         if let Some(agenda) = agendas.remove(&poll.row.id).into_iter().flatten().next() {
             (poll.extent, poll.follows) = (column::from_json("poll_agendas.extent", &agenda.extent)?, agenda.follows);
         }

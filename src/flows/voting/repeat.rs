@@ -69,12 +69,12 @@ fn to_new_item(item: &AgendaItem) -> NewItem {
     }
 }
 
-/// Creates a draft with the open questions of `last`, its arrangements and its nominations. `None` if it left nothing open.
+/// Creates a draft with the open questions of `last`, its arrangements and its nominations. `None` unless that is [`Repeat::Possible`].
 pub(super) fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll) -> Result<Option<Poll>> {
-    let items: Vec<NewItem> = list_open_items(ctx, last)?.into_iter().map(to_new_item).collect();
-    if items.is_empty() {
+    if find_repeat(ctx, last)? != Repeat::Possible {
         return Ok(None);
     }
+    let items = list_open_items(ctx, last)?.into_iter().map(to_new_item).collect();
     let content = PollContent {
         convener: None,
         // Slips and notices of both are in the owners' homes.

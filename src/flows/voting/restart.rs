@@ -13,34 +13,34 @@ use crate::store::voting::poll;
 
 /// Creates a new poll from a cancelled one. If the cancelled poll was a re-vote or a run-off, the new one is created from
 /// the first round. A poll that was counted can only be [repeated](repeat).
-pub(crate) fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, cancelled: &Poll, wants_new_title: bool) -> Result<Poll> {
-    if cancelled.phase() != Phase::Cancelled {
-        let refusal = Refusal::Course(CourseRefusal::WrongPhase(cancelled.phase()));
-        return repeat::begin(ctx, access, cancelled)?.ok_or_else(|| refusal.into());
+pub(crate) fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll, wants_new_title: bool) -> Result<Poll> {
+    if last.phase() != Phase::Cancelled {
+        let refusal = Refusal::Course(CourseRefusal::WrongPhase(last.phase()));
+        return repeat::begin(ctx, access, last)?.ok_or_else(|| refusal.into());
     }
-    if let Some(tied) = &cancelled.revote_of {
+    if let Some(tied) = &last.revote_of {
         let tied_poll = polls::lock(ctx, access, tied)?;
         return ties::create_revote(ctx, access, &tied_poll);
     }
-    if let Some(first_round) = &cancelled.follows {
+    if let Some(first_round) = &last.follows {
         let first_round = polls::lock(ctx, access, first_round)?;
         return ties::create_run_off(ctx, access, &first_round);
     }
-    let mut row = polls::copy_poll_row(ctx, cancelled)?;
+    let mut row = polls::copy_poll_row(ctx, last)?;
     if wants_new_title {
         row.title = polls::find_free_title(ctx, access.community(), &row.title)?;
     }
     poll::add(ctx.conn, &row)?;
-    polls::record_origin(ctx, cancelled, &row.id, cancelled.origin.convener)?;
-    polls::copy_agenda(ctx, cancelled, &row.id, None)?;
-    polls::copy_contact(ctx, &cancelled.row.id, &row.id)?;
+    polls::record_origin(ctx, last, &row.id, last.origin.convener)?;
+    polls::copy_agenda(ctx, last, &row.id, None)?;
+    polls::copy_contact(ctx, &last.row.id, &row.id)?;
     let mut poll = Poll::read(ctx, row)?;
-    polls::link_petition(ctx, &mut poll, cancelled.origin.petition_id.clone())?;
-    let copied_count = nominations::copy_active_nominations(ctx, cancelled, &poll)?;
+    polls::link_petition(ctx, &mut poll, last.origin.petition_id.clone())?;
+    let copied_count = nominations::copy_active_nominations(ctx, last, &poll)?;
     let count = i64::try_from(copied_count)?;
     let details = [
         ("rules", poll.rules.digest().to_string().into()),
-        ("again", cancelled.row.id.as_str().into()),
+        ("again", last.row.id.as_str().into()),
         ("nominations", count.into()),
     ];
     audit::record_in_community(ctx, access, Entry::PollBegun, &poll.row.id, &details)?;

@@ -8,8 +8,8 @@ use crate::store::accounts::invitation::Grant;
 use crate::store::accounts::membership::Role;
 use crate::store::base::prelude::*;
 use crate::store::base::schema::{
-    duty_ticks, erasures, invitations, issues, memberships, objections, openings, petitions, poll_agendas, poll_voters, polls,
-    rolls, terms, trustee_boards, turnouts, voter_lists,
+    duty_ticks, erasures, invitations, issues, memberships, objections, openings, petitions, poll_agendas, poll_origins,
+    poll_voters, polls, rolls, terms, trustee_boards, turnouts, voter_lists,
 };
 use crate::store::governance::duty_tick::DutyHolder;
 use crate::store::governance::issue::IssueState;
@@ -133,6 +133,12 @@ pub(crate) fn count_issues(conn: &mut Connection, communities: &[&str]) -> Resul
 
 pub(crate) fn list_agendas(conn: &mut Connection, polls: &[&str]) -> Result<Vec<PollAgenda>> {
     Ok(poll_agendas::table.filter(poll_agendas::poll_id.eq_any(polls)).select(PollAgenda::as_select()).load(conn)?)
+}
+
+/// Each of these polls that was begun on a petition, with the petition's id.
+pub(crate) fn list_petition_answers(conn: &mut Connection, polls: &[&str]) -> Result<Vec<(String, Option<String>)>> {
+    let rows = poll_origins::table.filter(poll_origins::poll_id.eq_any(polls)).filter(poll_origins::petition_id.is_not_null());
+    Ok(rows.select((poll_origins::poll_id, poll_origins::petition_id)).load(conn)?)
 }
 
 pub(crate) fn load_preparations(conn: &mut Connection, polls: &[&str]) -> Result<Preparations> {

@@ -70,6 +70,11 @@ describe('the ranking', () => {
     expect(ranks()).toEqual(['1 丙 elected', '2 乙 tied', '2 丁 tied', '4 甲 fewPeople', '- 戊 struck']);
   });
 
+  it('calls nobody elected where no committee came about', () => {
+    const failed = { ...item, readings: { by_rule: { ...item.readings.by_rule, verdict: 'too_few_elected' } } } as Committee;
+    expect(rankCandidates(failed, [])[0]).toMatchObject({ name: '丙', standing: 'unseated' });
+  });
+
   it('follows the lot', () => {
     const lot = { order: ['丁', '乙'], settled: [{ seats: ['丁'], alternates: [], nothing: ['乙'] }] };
     expect(ranks(lot).slice(1, 3)).toEqual(['2 丁 drawn', '2 乙 notElected']);

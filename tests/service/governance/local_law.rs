@@ -3,6 +3,7 @@
 use jiff::civil::{Date, date};
 use serde_json::{Value, json};
 
+use crate::accounts::offices::{read_first_row, supervise};
 use crate::governance::issues::{Raised, leak};
 use crate::governance::meetings::{duties, plan, record, scan, step};
 use crate::governance::named_lists::{id_number, merge};
@@ -347,6 +348,8 @@ fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &
     assert_eq!((json!(first_day), is_warned, is_asked(&estate)), (due.clone(), false, false));
     let supervised = find_task(&read_list(&supervisor, &estate.community), "answer_petition").clone();
     assert!(supervised["due"] == due && supervised["hint"]["zh"].as_str().unwrap().contains("《临时会议》"), "{supervised}");
+    let overview = read_first_row(server, &supervise(server, &estate.community));
+    assert_eq!(find_task(&overview, "answer_petition")["title"], supervised["title"]);
 
     let find_own_task = |estate: &Estate<'_>| {
         let list = read_list(&estate.chair, &estate.community);

@@ -264,7 +264,7 @@ fn a_second_vacancy_reaches_the_by_election_and_its_call(server: &Server) {
     {
         chair.request("POST", &format!("{poll}/{step}")).header("If-Match", &chair.get(poll).etag()).json(&body).send().ok(200);
     }
-    freeze_notice(chair, poll, "call_for_candidates");
+    let call = freeze_notice(chair, poll, "call_for_candidates");
     let read_marks = || ["add_seats", "correct_call"].map(|kind| list_kinds(&read_list(chair, community)).contains(&kind));
     assert_eq!(read_marks(), [false, false]);
 
@@ -274,6 +274,15 @@ fn a_second_vacancy_reaches_the_by_election_and_its_call(server: &Server) {
     assert_eq!((read_marks(), &current(chair, community)["outlook"]["polls"][0]["seats"]), ([true, false], &json!(1)));
     chair.put(poll, &chair.get(poll).etag(), &json!({ "title": "补选", "items": [by_election(2)] })).ok(200);
     assert_eq!(read_marks(), [false, true]);
+
+    let (correction, draft) =
+        begun(chair, poll, &json!({ "kind": "correction", "corrects": chair.get(&call).ok(200)["digest"] }));
+    chair.put(&correction, "\"1\"", &filled(&draft, &json!(["大门"]))).ok(200);
+    froze(chair, &correction, "\"2\"").ok(200);
+    let is_to_hang = || read_list(chair, community).to_string().contains("张贴《更正公告》");
+    assert_eq!((read_marks(), is_to_hang()), ([false, false], true));
+    hang_notice(chair, &correction);
+    assert!(!is_to_hang());
 }
 
 fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {

@@ -145,6 +145,7 @@ fn after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason(server: 
     let public = format!("/api/v1/public/polls/{}", poll.poll);
     let estate = server.get(&format!("/api/v1/public/communities/{}", poll.community)).ok(200);
     assert_eq!([&server.get(&public).ok(200)["expected_start"], &estate["polls"][0]["expected_start"]], ["2026-04-08"; 2]);
+    assert!(poll.chair.post(&format!("{}/slips/sheet", poll.path), &json!({})).text.contains("预计4月8日"));
     let is_owed = |poll: &Announced<'_>| list_kinds(&read_list(&poll.chair, &poll.community)).contains(&"post_delay");
     let title = poll.chair.get(&poll.path).ok(200)["title"].as_str().unwrap().to_owned();
     for text in ["停水推迟一天".to_owned(), format!("《{title}》推迟开始投票")] {

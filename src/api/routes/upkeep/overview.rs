@@ -227,6 +227,17 @@ fn kind_cell(deadline: Option<&Deadline>) -> Cell {
     Cell::from_option(deadline, |deadline| Cell::Label(describe_deadline_kind(deadline.kind).1))
 }
 
+/// The cells for what is overdue longest, and its day. An estate can be late with a task that is no deadline.
+fn describe_overdue(row: &EstateOverview) -> (Cell, Cell) {
+    let deadline = row.overdue_deadlines().next();
+    match row.overdue_tasks().filter_map(|task| task.due).min().filter(|_| deadline.is_none()) {
+        Some(day) => {
+            (Cell::Label(["表决的公告、准备或异议", "a vote’s notice, preparations or objections"]), Cell::Text(day.to_string()))
+        }
+        None => (kind_cell(deadline), day_cell(deadline)),
+    }
+}
+
 fn office_action_cell(row: &EstateOverview) -> Cell {
     match (row.has_unhandled_petition(), row.chair) {
         (true, _) => Cell::Label(["联名已递交", "petition handed in"]),
@@ -268,8 +279,8 @@ impl ListRow for EstateOverview {
         Column(["最近的期限", "Next date"], |row| day_cell(row.next_deadline())),
         Column(["到期的事", "What is next"], |row| kind_cell(row.next_deadline())),
         Column(["逾期件数", "Overdue"], |row| count_cell(row.count_overdue())),
-        Column(["最早逾期的事", "Longest overdue"], |row| kind_cell(row.overdue_deadlines().next())),
-        Column(["原定期限", "Was due on"], |row| day_cell(row.overdue_deadlines().next())),
+        Column(["最早逾期的事", "Longest overdue"], |row| describe_overdue(row).0),
+        Column(["原定期限", "Was due on"], |row| describe_overdue(row).1),
         Column(["等街道处理", "Waiting for the office"], office_action_cell),
         Column(["等小区处理", "Waiting for the estate"], missing_setup_cell),
         Column(["待答复的异议", "Unanswered objections"], |row| Cell::Number(row.objection_count)),

@@ -283,9 +283,7 @@ fn count_community_backlogs(
         tasks.add(BacklogKind::ListsToClose, named_list::load_overdue_backlog(ctx.conn, community, ctx.now)?);
     }
     if reach.covers(access, Right::Conduct) {
-        let chair_count = membership::count(ctx.conn, community, Role::Chair)?;
-        let member_count = membership::count(ctx.conn, community, Role::Member)?;
-        tasks.add(BacklogKind::MemberMissing, one_task_if(chair_count < 2 && member_count == 0 && current_term.is_none()));
+        tasks.add(BacklogKind::MemberMissing, one_task_if(current_term.is_none() && lacks_colleague(ctx, community)?));
         tasks.add(BacklogKind::PollMissing, one_task_if(needs_poll && current_term.is_none()));
     }
     if access.has_right(Right::SeeMessages) && access.has_right(Right::TryMessages) {
@@ -423,4 +421,9 @@ fn next_teller_task(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll
         }
     };
     Ok(is_pending.then_some(Backlog { kind, count: 1, oldest_at: None, due: envelope_deadline }))
+}
+
+/// Whether a chair is alone at the desk, where some acts take two.
+pub(super) fn lacks_colleague(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+    Ok(membership::count(ctx.conn, community, Role::Chair)? < 2 && membership::count(ctx.conn, community, Role::Member)? == 0)
 }

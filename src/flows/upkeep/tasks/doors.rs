@@ -64,8 +64,7 @@ pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     {
         spare_count = usize::try_from(turnout.entitled.people.saturating_sub(required_turnout.people))?;
         tasks.push(words::REMIND_VOTERS.build().with_words([zh.as_str(), en.as_str()]).with_due(due));
-        let can_extend = poll.course.latest_end().is_some() && poll.course.extended().is_none();
-        if can_extend && due.is_some_and(|due| count_days(facts.today, due) <= EXTENSION_LEAD_DAYS) {
+        if poll.find_extension_limit().is_some() && due.is_some_and(|due| count_days(facts.today, due) <= EXTENSION_LEAD_DAYS) {
             tasks.push(words::EXTEND_VOTING.build().with_due(due));
         }
     }

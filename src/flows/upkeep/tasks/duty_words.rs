@@ -140,7 +140,10 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         },
         Duty::EnterOffices => Wording {
             title: ["登记主任、副主任", "Enter the director and deputies"],
-            hint: ["首次会议推选了谁，就登记谁", "As the first meeting chose them"],
+            hint: [
+                "照签过字的《当选名单》选出来，业主就能看到",
+                "Choose them as on the signed list of the elected, so that owners see them",
+            ],
             button: ["去登记", "Enter"],
             screen: TERM,
         },

@@ -96,9 +96,10 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
     for counted in &backlogs.polls {
         let is_recalled = recalls.contains(&counted.poll.row.id);
         tasks.extend(polls::list_poll_tasks(ctx, counted, &open_duties, is_recalled)?);
+        // These two are acts of the estate, which a candidate or a member under recall is not refused.
         if oversees {
             tasks.extend(delays::find_notice_task(ctx, &counted.poll)?.map(|task| task.offer_to(access.roles())));
-            let repeat_task = repeats::find_repeat_task(ctx, &counted.poll, &open_duties, term.is_some())?;
+            let repeat_task = repeats::find_repeat_task(ctx, &counted.poll, &open_duties, term.as_ref())?;
             failed_polls.extend(repeat_task.as_ref().map(|_| &counted.poll));
             tasks.extend(repeat_task.map(|task| task.offer_to(access.roles())));
         }
@@ -128,10 +129,7 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
         if drafts.any(|draft| tasks.iter().any(|task: &Task| task.poll.as_ref() == Some(&draft.poll.row.id))) {
             continue;
         }
-        // A seat that an alternate can take needs no election.
-        let has_alternate =
-            open_duty.duty == Duty::FillSeat && term.as_ref().is_some_and(|stored| stored.term.next_alternate().is_some());
-        if !has_alternate && failed_polls.iter().any(|poll| repeats::stands_for(poll, open_duty)) {
+        if failed_polls.iter().any(|poll| repeats::stands_for(poll, open_duty, term.as_ref())) {
             continue;
         }
         if open_duty.duty == Duty::AnswerPetition && answer.is_none() && access.has_right(Right::Prepare) {
@@ -201,7 +199,8 @@ fn describe_answered_petition(open_duty: &OpenDuty, poll_title: &str) -> Task {
             "The estate has begun “{poll_title}”. Check that the petition asks for this, and mark it as done once the voting has begun"
         ),
     ];
-    Task { hint, ..describe_duty(open_duty, None) }
+    let title = ["核对小区按联名发起的表决", "Check the vote that the estate has begun on the petition"].map(str::to_owned);
+    Task { title, hint, ..describe_duty(open_duty, None) }
 }
 
 /// The caller's duties. A supervisor also sees those that are the committee's alone.
@@ -244,7 +243,7 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
         ]
         .map(str::to_owned),
         button: ["去上传", "Upload"],
-        screen: "filing".to_owned(),
+        screen: poll_words::OFFICERS_SCREEN.to_owned(),
         is_screen_of_poll: true,
         ..task
     }

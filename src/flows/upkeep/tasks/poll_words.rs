@@ -132,7 +132,10 @@ pub(super) const PUBLISH_CANDIDATES: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["公布候选人", "Publish the candidates"],
-        hint: ["报名都已经审查完", "All nominations are reviewed"],
+        hint: [
+            "报名都已经审查完；名单一公布，就不再收报名",
+            "All nominations are reviewed. Once the list is published, no more are taken",
+        ],
         button: ["去公布名单", "Publish the list"],
         screen: Screen::Poll("nominations/list"),
     },
@@ -415,6 +418,9 @@ pub(super) const MAKE_FINAL: Template = Template {
     },
 };
 
+/// The filing, with the row of the list of the elected marked.
+pub(super) const OFFICERS_SCREEN: &str = "filing?paper=members";
+
 pub(super) const UPLOAD_OFFICERS: Template = Template {
     kind: TaskKind::Errand(Errand::UploadOfficers),
     area: Area::Poll,
@@ -424,7 +430,7 @@ pub(super) const UPLOAD_OFFICERS: Template = Template {
         title: ["上传写明主任、副主任的《当选名单》", "Upload the list that names the director and deputies"],
         hint: ["备案要用，签字以后拍照上传", "The filing needs it, with signatures"],
         button: ["去上传", "Upload"],
-        screen: Screen::Poll("filing"),
+        screen: Screen::Poll(OFFICERS_SCREEN),
     },
 };
 
@@ -486,7 +492,7 @@ pub(super) const RECORD_FILING: Template = Template {
     roles: CHAIR,
     stakes: Stakes::High,
     wording: Wording {
-        title: ["记下已经备案", "Record the filing"],
+        title: ["公开“已经备案”", "Make the filing public"],
         hint: ["已经准予备案，还差最后一步", "The office has accepted; one step is left"],
         button: ["去办理", "Resolve"],
         screen: Screen::Poll(""),

@@ -16,19 +16,19 @@ use crate::flows::accounts::roles::Role;
 use crate::flows::base::law;
 use crate::flows::governance::duties::{self, OpenDuty};
 use crate::flows::upkeep::tasks::backlog_words::describe_backlog;
-use crate::flows::upkeep::tasks::backlogs::{BacklogKind, PollBacklogs};
+use crate::flows::upkeep::tasks::backlogs::{self, BacklogKind, PollBacklogs};
 use crate::flows::upkeep::tasks::kind::TaskKind;
 use crate::flows::upkeep::tasks::objections::date_objections;
 use crate::flows::upkeep::tasks::petitions::{self, PetitionPlan};
 use crate::flows::upkeep::tasks::task::{Stakes, Task};
 use crate::flows::upkeep::tasks::{doors, papers, poll_words as words, road, seats};
 use crate::flows::voting::casting::requests;
-use crate::flows::voting::notices::{PostingStatus, RequiredNotice};
+use crate::flows::voting::notices::{self, PostingStatus, RequiredNotice};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::voting::{nominations, review};
 use crate::flows::{Context, Error, Result, Right};
 use crate::store::Millis;
-use crate::store::accounts::{community, membership};
+use crate::store::accounts::community;
 use crate::store::governance::duty_tick::DutyHolder;
 
 /// The count's task comes first, but ends the time for these records.
@@ -39,6 +39,11 @@ const DELIVERIES_FIRST: Text = [
 
 const NOTICE_TOO_LATE: Text =
     ["该贴的时候已经过了；现在补上只是留档", "Its time has passed; doing it now only completes the record"];
+
+const PERIOD_WAITS: Text = [
+    "现在贴仍然有效。公示期按贴好的日子算，贴得越晚，下一步就越晚。",
+    "It is still valid if you hang it now. Its period follows the day of hanging, so the next step moves with it.",
+];
 
 /// Whether [`list_poll_tasks`] lists the duty.
 pub(super) const fn is_about_result(duty: Duty) -> bool {
@@ -119,6 +124,9 @@ pub(super) fn list_poll_tasks(
         tasks.extend(doors::list_door_tasks(ctx, &facts)?);
     }
     tasks.extend(list_notice_tasks(&facts, ctx.now)?);
+    if oversees && facts.history.is_some() && poll.phase() <= Phase::Open {
+        tasks.extend(notices::list_unposted_corrections(ctx, poll)?.iter().map(|id| describe_correction(id)));
+    }
     tasks.extend(list_counted_tasks(ctx, &facts)?);
     if oversees {
         let lacks_deliveries = tasks.iter().any(|task| task.kind == TaskKind::Backlog(BacklogKind::Deliveries));
@@ -202,10 +210,19 @@ fn list_notice_tasks(facts: &PollFacts<'_>, now: Millis) -> Result<Vec<Task>> {
         tasks.push(match (notice.kind, poll.phase()) {
             (Kind::Meeting, Phase::Announced) => urge_meeting_notice(task, poll, now)?,
             (_, Phase::Draft) => task.with_stakes(Stakes::Usual),
+            (Kind::Roll | Kind::Candidates, _) if !is_late && task.due.is_some_and(|due| due < facts.today) => {
+                task.details.push(PERIOD_WAITS.map(str::to_owned));
+                task
+            }
             _ => task,
         });
     }
     Ok(tasks)
+}
+
+/// Owners who read only the boards go on believing the old notice until its correction hangs.
+fn describe_correction(id: &str) -> Task {
+    Task { screen: format!("notices/{id}"), ..words::POST_NOTICE.build().with_words(Kind::Correction.names()).with_subject(id) }
 }
 
 fn describe_notice(kind: Kind, is_frozen: bool) -> Task {
@@ -260,13 +277,8 @@ fn describe_reviews(ctx: &mut Context<'_>, facts: &PollFacts<'_>, waiting: i64) 
     let Some(task) = describe_backlog(BacklogKind::Nominations, waiting) else { return Ok(None) };
     let title = [format!("{waiting} 份报名等同事审查"), format!("Nominations that wait for a colleague: {waiting}")];
     let community = facts.poll.row.community_id.as_str();
-    let reviewer_count = membership::count(ctx.conn, community, Role::Chair)?.saturating_add(membership::count(
-        ctx.conn,
-        community,
-        Role::Member,
-    )?);
     // An estate without a committee has a task of its own for that.
-    if reviewer_count < 2 && committee::find_current(ctx, community)?.is_some() {
+    if backlogs::lacks_colleague(ctx, community)? && committee::find_current(ctx, community)?.is_some() {
         return Ok(Some(Task {
             title,
             hint: [

@@ -1,7 +1,8 @@
 //! What follows when an election gives nobody a seat.
 
 use crate::assembly::course::Phase;
-use crate::flows::accounts::committee::PollPurpose;
+use crate::assembly::duties::Duty;
+use crate::flows::accounts::committee::{PollPurpose, StoredTerm};
 use crate::flows::governance::duties::OpenDuty;
 use crate::flows::upkeep::tasks::days::count_days;
 use crate::flows::upkeep::tasks::kind::{Errand, TaskKind};
@@ -31,12 +32,17 @@ pub(super) fn has_failed(poll: &Poll) -> bool {
 }
 
 /// The task to repeat an election. In an estate with a term it takes the place and the date of the duty to begin one.
-pub(super) fn find_repeat_task(ctx: &mut Context<'_>, poll: &Poll, duties: &[OpenDuty], has_term: bool) -> Result<Option<Task>> {
+pub(super) fn find_repeat_task(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    duties: &[OpenDuty],
+    term: Option<&StoredTerm>,
+) -> Result<Option<Task>> {
     if !has_failed(poll) || repeat::find_repeat(ctx, poll)? != Repeat::Possible {
         return Ok(None);
     }
     let task = ELECT_AGAIN.build().with_poll(poll);
-    if !has_term {
+    if term.is_none() {
         let words = [
             "筹备组还能不能接着办、要不要延期，筹备组和街道要先商量。",
             "The preparatory group and the street office should first agree whether the group goes on, and for how long.",
@@ -44,11 +50,12 @@ pub(super) fn find_repeat_task(ctx: &mut Context<'_>, poll: &Poll, duties: &[Ope
         return Ok(Some(Task { details: vec![words.map(str::to_owned)], ..task }));
     }
     let (ended_on, today) = (polls::local_day(poll, poll.course.ends().unwrap_or(ctx.now))?, polls::local_day(poll, ctx.now)?);
-    let open_duty = duties.iter().find(|open_duty| stands_for(poll, open_duty));
+    let open_duty = duties.iter().find(|open_duty| stands_for(poll, open_duty, term));
     Ok(open_duty.filter(|_| count_days(ended_on, today) <= FOLLOW_UP_DAYS).map(|duty| task.with_deadline(Some(&duty.due))))
 }
 
-/// Whether to repeat the poll would fulfil the duty.
-pub(super) fn stands_for(poll: &Poll, open_duty: &OpenDuty) -> bool {
-    PollPurpose::of_election(&poll.items).is_some_and(|purpose| purpose.fulfils(open_duty.duty))
+/// Whether to repeat the poll is the way to fulfil the duty. A seat that an alternate can take needs no election.
+pub(super) fn stands_for(poll: &Poll, open_duty: &OpenDuty, term: Option<&StoredTerm>) -> bool {
+    let has_alternate = open_duty.duty == Duty::FillSeat && term.is_some_and(|stored| stored.term.next_alternate().is_some());
+    !has_alternate && PollPurpose::of_election(&poll.items).is_some_and(|purpose| purpose.fulfils(open_duty.duty))
 }

@@ -287,7 +287,7 @@ pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<T
         task.details.push(words.map(str::to_owned));
     } else if poll.election().is_some_and(|election| election.scope == Scope::Whole) && !poll.has_elected_nobody() {
         let words = [
-            "公布以后，当选的委员还要开会推选主任；那个期限从计票当天算起，请早点公布。",
+            "公布以后，当选的委员还要开会推选主任；那个期限按计票的日子算，请早点公布。",
             "The elected committee then has to meet and choose its director. That time runs from the count, so publish soon.",
         ];
         task.details.push(words.map(str::to_owned));

@@ -11,7 +11,7 @@ use crate::flows::upkeep::overview::{ChairState, PollCounts};
 use crate::flows::upkeep::tasks::backlog_words::describe_backlog;
 use crate::flows::upkeep::tasks::objections::date_objections;
 use crate::flows::upkeep::tasks::task::{self, Task};
-use crate::flows::upkeep::tasks::{BacklogKind, estate, poll_words, polls, repeats, road, term};
+use crate::flows::upkeep::tasks::{BacklogKind, describe_answered_petition, estate, poll_words, polls, repeats, road, term};
 use crate::flows::voting::polls::Poll;
 use crate::flows::voting::timeline;
 use crate::flows::{Refusal, Result};
@@ -41,8 +41,8 @@ pub(in crate::flows) fn summarize_tasks(facts: &EstateFacts<'_>) -> Result<Vec<T
     for poll in facts.polls {
         tasks.extend(summarize_poll(facts, poll)?.into_iter().map(|task| task.with_poll(poll)));
     }
-    // With a term, the duty to elect says the same.
-    let last_election = facts.polls.iter().rfind(|poll| poll.election().is_some());
+    // With a term, the duty to elect says the same. A draft must not hide the failure from the office.
+    let last_election = facts.polls.iter().rfind(|poll| poll.election().is_some() && poll.row.public_since.is_some());
     let failed_election = last_election.filter(|poll| facts.term.is_none() && repeats::has_failed(poll));
     tasks.extend(failed_election.map(|poll| repeats::ELECT_AGAIN.build().with_poll(poll)));
     let chair_task = describe_backlog(BacklogKind::ChairMissing, 1);
@@ -60,7 +60,10 @@ pub(in crate::flows) fn summarize_tasks(facts: &EstateFacts<'_>) -> Result<Vec<T
         .is_some_and(|stored| facts.chairs.iter().any(|chair| committee::is_successor(&stored.term, facts.today, chair)));
     for open_duty in facts.duties.iter().filter(|open_duty| !polls::is_about_result(open_duty.duty)) {
         let poll = facts.polls.iter().map(|poll| poll.row.id.as_str()).find(|id| *id == open_duty.subject);
-        let task = term::adapt_duty(open_duty, poll, facts.term, has_successor);
+        let task = match facts.polls.iter().find(|poll| polls::is_answer_to(poll, open_duty)) {
+            Some(answer) => Some(describe_answered_petition(open_duty, &answer.title_with_extent())),
+            None => term::adapt_duty(open_duty, poll, facts.term, has_successor),
+        };
         let is_petition = matches!(open_duty.duty, Duty::FormGroup | Duty::AnswerPetition);
         tasks.extend(task.map(|task| Task { tickable_duty: is_petition.then_some(open_duty.duty), ..task }));
     }

@@ -81,6 +81,17 @@ pub(crate) fn list_required_notices(ctx: &mut Context<'_>, poll: &Poll) -> Resul
     Ok(required)
 }
 
+/// The ids of the corrections that are final, but not posted in all their places.
+pub(crate) fn list_unposted_corrections(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
+    let mut ids = Vec::new();
+    for notice in page(ctx, poll, "", i64::MAX)?.into_iter().filter(|notice| notice.text.kind == Kind::Correction) {
+        if posting_summary(ctx, &notice, ctx.now)?.is_some_and(|summary| summary.since.is_none()) {
+            ids.push(notice.row.id);
+        }
+    }
+    Ok(ids)
+}
+
 fn list_due_notices(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<(Kind, Phase)>> {
     let current_phase = poll.phase();
     if current_phase == Phase::Cancelled {

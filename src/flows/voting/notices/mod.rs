@@ -14,7 +14,7 @@ mod write;
 
 pub(crate) use annex::{Annex, Audience, ResultFigures, list_annexes, read_result};
 pub(crate) use current::{CurrentNotice, find_current_notice, load_meeting_notices};
-pub(crate) use duties::{PostingStatus, RequiredNotice, find_nomination_dates, list_required_notices};
+pub(crate) use duties::{PostingStatus, RequiredNotice, find_nomination_dates, list_required_notices, list_unposted_corrections};
 pub(crate) use posting::{PostingCheck, list_postings, open_photo, posting_summary, record_posting_check};
 pub(crate) use seats::find_outdated_seats;
 pub(crate) use write::{DraftUpdate, create, discard, find_latest_places, freeze, list_draft_faults, update, warnings};

@@ -17,6 +17,11 @@ impl Poll {
     pub(crate) fn has_lapsed(&self, now: Millis) -> bool {
         self.phase() == Phase::Announced && self.course.ends().is_some_and(|end| end <= now)
     }
+
+    /// The latest end to which the voting can still be extended. `None` if it never could be, or has been.
+    pub(crate) fn find_extension_limit(&self) -> Option<Millis> {
+        self.course.latest_end().filter(|_| self.course.extended().is_none())
+    }
 }
 
 /// Returns since when the meeting notice has been posted in all required places. The voting cannot begin while this is `None`.

@@ -13,6 +13,10 @@ export const service = reactive({
   clock: '',
   /** The tracker of the ballot that the demo's visitor cast, or nothing. */
   ballot: remembered(DEMO_BALLOT) ?? '',
+  /** The estate that the desk shows, which the demo's tour may not be about. */
+  community: '',
+  /** The poll that the demo's tour counts by itself. */
+  tourPoll: '',
   /** What the SMS of this service can do; unknown until it has answered. */
   sms: undefined as Schema<'SmsInfo'> | undefined,
 });

@@ -41,6 +41,8 @@ const step = computed((): Step | undefined => {
   const stage = tour.progress?.stage;
   // The front page shows the whole tour.
   if (!stage || page === '' || tour.progress?.busy) return undefined;
+  // On another estate's screens, the step would be taken for one of its own.
+  if (service.community && service.community !== tour.progress?.community) return undefined;
   if (stage === 'stopped' || (stage === 'result' && page === 'verify')) return { name: T.restart, take: restart };
   if (stage === 'result') return { name: T.toAuditor, take: beAuditor };
   if (page === 'desk') return stage === 'voting' ? { name: T.close, take: closeVoting } : { name: T.count, take: countVotes };

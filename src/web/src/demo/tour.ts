@@ -5,7 +5,7 @@ import { asRefused } from '../base/asked.ts';
 import { askDemo, signInAs } from '../base/demo.ts';
 import { say } from '../base/lang.ts';
 import { remember, remembered } from '../base/memory.ts';
-import { keepDemoBallot } from '../base/service.ts';
+import { keepDemoBallot, service } from '../base/service.ts';
 import type { Role } from '../desk/screen.ts';
 import { forgetSms } from './sms.ts';
 import { T } from './words.ts';
@@ -49,6 +49,7 @@ async function loadProgress(): Promise<Progress> {
   if ((remembered(POLL_KEY) ?? progress.poll) !== progress.poll) keepDemoBallot('');
   remember(POLL_KEY, progress.poll);
   tour.progress = progress;
+  service.tourPoll = progress.poll;
   return progress;
 }
 

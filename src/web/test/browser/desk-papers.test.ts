@@ -247,10 +247,9 @@ it('the chair sees what is missing and where, and extends the voting', async () 
       .subarray(0, 2)
       .toString(),
   ]).toEqual(['投票情况.xlsx', 'PK']);
-  await presses(page, '延长投票');
-  const day = page.getByRole('dialog').locator('input');
-  await day.fill(new Date(Date.parse(await day.inputValue()) + 2 * 86_400_000).toISOString().slice(0, 10));
-  await presses(page, '延长投票');
+  // As the task's link does. The dialog proposes an end that can be taken.
+  await page.goto(`${page.url()}?extend`);
+  await page.getByRole('dialog').getByRole('button', { name: '延长投票' }).click();
   await page.getByText('已经延长。').waitFor();
   // The rules allow one extension.
   await page.getByRole('button', { name: '延长投票' }).first().waitFor({ state: 'detached' });
@@ -406,7 +405,7 @@ it('an envelope that lay in a box at the end counts once both have confirmed the
   await presses(other, '我是另一位，确认无误');
   await other.getByLabel('从哪个票箱取出的').waitFor();
   await types(other, serials.slice(5, 6));
-  await other.getByText('两人已确认，已计入 1 个').waitFor();
+  await other.getByText('两人已确认，截止以后登记了 1 个').waitFor();
   expect(await other.locator('.verdict').innerText()).toContain('截止以后留着计票');
   await inspect(other, 'sealed-box');
   await openTab(other, '计票');
@@ -603,8 +602,8 @@ it('the chair publishes the result, hands the bundle in, completes it for the of
     expect(await prints(page, name), name).toBeLessThanOrEqual(most);
   await page.getByRole('button', { name: /最后一步/ }).click();
   await confirmWarnings(page);
-  await page.getByRole('dialog').getByRole('button', { name: '记下已经备案' }).click();
-  await page.getByText('已完成：记下已经备案').waitFor();
+  await page.getByRole('dialog').getByRole('button', { name: '公开“已经备案”' }).click();
+  await page.getByText('已完成：公开“已经备案”').waitFor();
   await stage.comesTo('filed');
 
   await openTab(page, '以往的表决');

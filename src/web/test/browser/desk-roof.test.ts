@@ -109,8 +109,14 @@ it('the chair chooses the building and types the amount, and is warned that it i
   await inspect(page, 'roof-shares');
   const [download] = await Promise.all([page.waitForEvent('download'), presses(page, '导出分摊表（Excel）')]);
   expect(download.suggestedFilename()).toBe('分摊表.xlsx');
-  await presses(page, '打印分摊表');
+  const [sheet] = await Promise.all([page.waitForResponse(/shares\/sheet/), presses(page, '打印分摊表')]);
   expect(await readSheet(page, 'roof-sheet')).toMatch(/各户预计分摊表[^]*4,076\.66/);
+  // Owners open the same table on their phones, as an annex of the notice.
+  const phone = await page.context().newPage();
+  await phone.setViewportSize({ width: 360, height: 640 });
+  await phone.setContent(await sheet.text());
+  expect(await phone.locator('html, td').evaluateAll((all) => all.filter((one) => one.scrollWidth > one.clientWidth).length)).toBe(0);
+  await phone.close();
 
   expect(await takeStep('公布业主名册')).toMatch(/只有 3 位业主[^]*3栋全体业主/);
   // The preview comes while the reason is typed, so the first press is not spent on it.

@@ -60,6 +60,8 @@ struct Estate<'s> {
     nominated_in: BTreeSet<String>,
     trustees: Vec<Program>,
     voting: Option<Open<'s>>,
+    /// Whether the owners scatter their votes, so that nobody is elected.
+    is_divided: bool,
     /// The day on which the newest result was counted.
     counted_on: String,
     /// The kinds of the tasks that were done.
@@ -96,6 +98,7 @@ impl<'s> Estate<'s> {
             nominated_in: BTreeSet::new(),
             trustees: Vec::new(),
             voting: None,
+            is_divided: false,
             counted_on: String::new(),
             done: BTreeSet::new(),
         }
@@ -265,4 +268,27 @@ fn a_term_lasts_as_long_as_the_adopted_rules_say(server: &Server) {
     assert!(items(&list["tasks"]).iter().any(|task| task["kind"] == "invite_members" && task["count"] == 4), "{list}");
 }
 
-stories!(five_years_need_only_the_first_task, a_term_lasts_as_long_as_the_adopted_rules_say);
+fn a_failed_by_election_is_held_again_under_the_seats_deadline(server: &Server) {
+    let mut estate = Estate::new(server);
+    while !estate.done.contains("elect_again") {
+        assert!(day(server, 0).as_str() < "2027-09", "no task led back to the election: {:?}", estate.done);
+        if estate.done.contains("hand_over") && !estate.is_divided {
+            estate.is_divided = true;
+            let event = json!({ "kind": "resigned", "member": member(&estate.term(), OWNERS[4])["id"] });
+            estate.chair.post(&estate.term_path("/events"), &event).ok(201);
+        }
+        let list = estate.work();
+        if !estate.done.contains("elect_again") && estate.stand_for_election(&list) {
+            estate.work();
+        }
+        estate.wait();
+    }
+    let list = estate.chair.get(&format!("{}/tasks", estate.path)).ok(200);
+    assert!(items(&list["tasks"]).iter().all(|task| task["kind"] != "fill_seat" && task["kind"] != "elect_again"), "{list}");
+}
+
+stories!(
+    five_years_need_only_the_first_task,
+    a_term_lasts_as_long_as_the_adopted_rules_say,
+    a_failed_by_election_is_held_again_under_the_seats_deadline
+);

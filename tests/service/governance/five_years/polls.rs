@@ -85,6 +85,14 @@ impl<'s> Estate<'s> {
                     .send()
                     .ok(200);
             }
+            "elect_again" => {
+                let list = chair.get(&format!("{}/tasks", self.path)).ok(200);
+                assert!(
+                    task["due"].is_string() && items(&list["tasks"]).iter().all(|task| task["kind"] != "fill_seat"),
+                    "{list}"
+                );
+                chair.request("POST", &format!("{path}/begin-again")).send().ok(201);
+            }
             "file_result" => drop(poll.step("file", &json!({}))),
             _ => panic!("nobody knows how to do {task}"),
         }
@@ -123,7 +131,7 @@ impl<'s> Estate<'s> {
         }
     }
 
-    /// Enough owners come, and all of them vote alike: for the matter, or for all candidates but the last.
+    /// Enough owners come, and unless they are divided, all vote alike: for the matter, or for all candidates but the last.
     fn vote(&mut self, poll: Announced<'s>) {
         let open = Open::after(self.server, poll, std::mem::take(&mut self.trustees), 0);
         let is_election = open.poll.chair.get(&open.poll.path).ok(200)["items"][0]["type"] == "committee";
@@ -136,10 +144,12 @@ impl<'s> Estate<'s> {
         } else {
             vec![true, false, false]
         };
-        let matters = open.election.parameters().questions.iter().skip(1).map(|_| vec![true, false, false]);
-        let selections: Vec<Selection> = std::iter::once(answers).chain(matters).map(Selection::Answers).collect();
         let teller = self.sign_in(&self.tellers[0].login);
         for (voter, seed) in open.voters.iter().take(VOTER_COUNT).zip(1..) {
+            let scattered = (0..answers.len()).map(|index| index == usize::from(seed) % answers.len()).collect();
+            let own_answers = if self.is_divided { scattered } else { answers.clone() };
+            let matters = open.election.parameters().questions.iter().skip(1).map(|_| vec![true, false, false]);
+            let selections: Vec<Selection> = std::iter::once(own_answers).chain(matters).map(Selection::Answers).collect();
             let sealed =
                 Sealer::new(&open.election).seal(&voter.credential.decode().unwrap(), &selections, Seed::new([seed; 32]));
             let ballot = to_canonical(&sealed.unwrap().sign(&voter.secret, &mut rng()).unwrap()).unwrap();

@@ -186,7 +186,7 @@ fn the_minutes_leave_out_no_envelope_and_promise_no_secret_of_a_single_ballot(se
     desk.does(0, "boxes", &desk.box_opening()).ok(204);
     desk.counts(&tally([0, 2, 0, 0], &both, &both));
     let minutes = desk.open.poll.chair.get(&desk.at("sheets/minutes")).text;
-    for words in ["其中 1 个在开箱以后登记为有效", "有效 2", "没有交到业主手里的票", "合计就是这一张票", "会议公告写明"]
+    for words in ["其中 1 个是从箱里取出时登记的，有效", "有效 2", "没有交到业主手里的票", "合计就是这一张票", "会议公告写明"]
     {
         assert!(minutes.contains(words), "{words}: {minutes}");
     }

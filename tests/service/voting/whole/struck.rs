@@ -92,6 +92,9 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
     let checklist = chair.get(&format!("{path}/filing")).ok(200)["checklist"].to_string();
     assert!(checklist.contains("minutes") && !checklist.contains("当选名单"), "{checklist}");
     assert!(!chair.get(&format!("{path}/road")).ok(200)["warnings"].to_string().contains("officers_missing"));
+    for sheet in ["poster", "summary"] {
+        assert!(chair.get(&format!("{path}/sheets/{sheet}")).text.contains("过半，不就任"), "{sheet}");
+    }
     let is_asked = || list_kinds(&read_list(chair, community)).contains(&"elect_again");
     let office = supervise(server, community);
     let key = find_task(&read_list(chair, community), "elect_again")["key"].clone();
@@ -102,6 +105,8 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
     assert!(again["title"].as_str().unwrap().ends_with("（第2次）"), "{again}");
     assert_eq!(again["items"][0]["type"], "committee");
     assert_ne!(chair.get(&format!("{new_path}/nominations")).ok(200)["items"], json!([]));
+    chair.request("POST", &format!("{path}/begin-again")).send().problem(409, "wrong_state");
+    assert_eq!(find_task(&read_first_row(server, &office), "elect_again")["key"], key, "a draft hides nothing from the office");
     // Owners are led to it once it is public.
     assert_eq!(server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["repeated_by"], Value::Null);
     let take_step = |step: &str, body: Value| {

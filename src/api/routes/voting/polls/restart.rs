@@ -27,7 +27,7 @@ pub(super) fn routes(router: &mut Router) {
 /// withdrawn. The community's roll is published again, and all periods restart. Only the chair may do this.
 ///
 /// After a published result, the draft has only the undecided questions, always a title of its own, and the arrangements that any
-/// next vote takes over. The road's `can_repeat` says whether there are such questions.
+/// next vote takes over. The road's `can_repeat` says whether there are such questions, and no later poll asks them.
 #[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/begin-again",
     tag = "polls", operation_id = "begin_again", params(PollPath, RestartQuery),
     responses((status = 201, description = "A draft", body = Poll, headers(("Location" = String), ("ETag" = String)))))]
@@ -35,8 +35,8 @@ fn begin_again(call: Call, path: PathParams<PollPath>, query: QueryParams<Restar
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
-        let cancelled_poll = polls::lock(ctx, &access, &path.poll)?;
-        let poll = restart::restart(ctx, &access, &cancelled_poll, query.new_title == Some(true))?;
+        let last = polls::lock(ctx, &access, &path.poll)?;
+        let poll = restart::restart(ctx, &access, &last, query.new_title == Some(true))?;
         let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
         Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
     })

@@ -206,7 +206,7 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let milestones = milestones.into_iter().map(to_view).collect();
         let (voting, counting) = match phase_progress {
             Some(PhaseProgress::Voting { turnout: Turnout { took_part, entitled }, required_turnout: needed }) => {
-                let extend_until = poll.course.latest_end().filter(|_| poll.course.extended().is_none()).map(to_rfc3339);
+                let extend_until = poll.find_extension_limit().map(to_rfc3339);
                 let progress = VotingProgress {
                     took_part: took_part.into(),
                     entitled: entitled.into(),

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** One row for each paper: print it, upload it signed, and see whether it is ready. */
 import { Check, CircleAlert, LockKeyhole, Pencil, Printer } from 'lucide';
+import { useRoute } from 'vue-router';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FilesButton from './FilesButton.vue';
@@ -17,6 +18,8 @@ defineProps<{
   hasMinutes: boolean;
 }>();
 defineEmits<{ print: [sheet: Sheet, name: string]; write: []; changed: [] }>();
+/** The paper that a task's link asks for. */
+const wanted = useRoute().query['paper'];
 </script>
 
 <template>
@@ -32,10 +35,14 @@ defineEmits<{ print: [sheet: Sheet, name: string]; write: []; changed: [] }>();
         </tr>
       </thead>
       <tbody>
-        <tr v-for="({ key, name, note, sheet, source, files }, index) in papers" :key="key" :class="{ lacking: isCounted && files === 0 }">
+        <tr
+          v-for="({ key, name, note, sheet, source, files }, index) in papers"
+          :key="key"
+          :class="{ lacking: isCounted && files === 0, wanted: key === wanted && files === 0 }"
+        >
           <td class="soft minor">{{ index + 1 }}</td>
           <th scope="row">
-            <strong>{{ say(name) }}</strong>
+            <strong>{{ say(name) }}</strong> <span v-if="key === wanted && files === 0" class="tag lamp">{{ say(T.wanted) }}</span>
             <small v-if="note">{{ say(note) }}</small>
           </th>
           <td>

@@ -37,6 +37,7 @@ export const T = {
   ownPaper: said('自己准备', 'your own'),
   uploadSigned: said('签字后上传', 'Upload it signed'),
   upload: said('上传', 'Upload'),
+  wanted: said('先传这一份', 'this one first'),
   files: (count: number) => said(`${count} 个文件`, `${count} ${count === 1 ? 'file' : 'files'}`),
   state: said('状态', 'State'),
   ready: said('已备好', 'Ready'),

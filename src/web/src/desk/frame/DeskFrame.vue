@@ -6,6 +6,7 @@ import { RouterLink, useRoute } from 'vue-router';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { service } from '../../base/service.ts';
 import type { Screen } from '../screen.ts';
 import { ESTATE_TABS } from '../screens.ts';
 import { session } from '../session.ts';
@@ -28,6 +29,7 @@ const offices = computed(() => (screen.value?.path.startsWith('overview') ? sess
 const { community: place } = usePlace();
 const shownPoll = useShownPoll();
 const community = computed(() => (offices.value ? undefined : place.value));
+watch(community, (shown) => (service.community = shown?.community ?? ''), { immediate: true });
 const poll = computed(() => (offices.value ? undefined : shownPoll.value));
 /** On the screens that are about the whole estate, the top bar names its committee instead of one poll. */
 const committee = computed(() => {

@@ -56,7 +56,7 @@ export const T = {
   noDecision: said('不是表决，不产生决定。', 'It is no vote and decides nothing.'),
   newPoll: said('新建表决', 'New vote'),
   running: (lists: number): Said =>
-    lists > 0 ? said(`${lists} 件事正在问业主`, `Owners are being asked about ${lists}`) : said('现在没有在问业主的事', 'Owners are not being asked anything'),
+    lists > 0 ? said(`${lists} 件事正在问业主`, `Matters put to the owners: ${lists}`) : said('现在没有在问业主的事', 'Owners are not being asked anything'),
   drafts: (lists: number): Said => said(`${lists} 份还没有发布。`, `Not published yet: ${lists}.`),
   pastDeadline: (lists: number): Said => said(`${lists} 件已经截止，合计还没有公布。`, `Past the deadline, totals not published yet: ${lists}.`),
   endedLists: said('办过的', 'Past'),

@@ -21,8 +21,8 @@ export const T = {
   meetingsMissed: said('缺席（次）', 'Missed'),
   missedHalf: said('缺席达到一半', 'half missed'),
   missedHalfByLaw: said(
-    '一年里缺席一半的会议，是提请业主大会罢免的理由。',
-    'Missing half of a year’s meetings is a ground for asking the assembly for a recall.',
+    '一年里缺席一半的会议，是提请业主大会罢免的理由。这里只算登记过的会议；会还开得少的，请满一年再看。',
+    'Missing half of a year’s meetings is a ground for asking the assembly for a recall. Only recorded meetings count here: while they are few, wait for the full year.',
   ),
   missedHalfByDefault: said(
     '一年里缺席一半的会议，请对照本小区的议事规则处理。',

@@ -178,6 +178,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], of: (stair: Schema<'Slip
       :community="community"
       :poll="poll"
       :began-from="value.poll.began_from"
+      :present="value.trustees?.trustees.map(({ name }) => name) ?? []"
       :began="(value.trustees?.messages.length ?? 0) > 0"
       @close="open = undefined"
       @done="named"

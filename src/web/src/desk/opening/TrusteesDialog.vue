@@ -19,6 +19,7 @@ const {
   poll,
   began,
   beganFrom = '',
+  present,
 } = defineProps<{
   community: string;
   poll: string;
@@ -26,12 +27,14 @@ const {
   began: boolean;
   /** The earlier poll, whose trustees are proposed. */
   beganFrom?: string | undefined;
+  /** The names of those who are named now. */
+  present: readonly string[];
 }>();
 const emit = defineEmits<{ close: []; done: [links: readonly Schema<'TrusteeLink'>[]] }>();
 const MOST = 32;
 
 const id = useId();
-const { fields, clear } = useDraft(`trustees/${poll}`, { names: ['', '', ''], threshold: 0 });
+const { fields, clear } = useDraft(`trustees/${poll}`, { names: present.length > 0 ? [...present] : ['', '', ''], threshold: 0 });
 const given = computed(() => fields.names.map((name) => name.trim()).filter(Boolean));
 const isProposed = ask(async () => {
   const trustees = beganFrom ? (await readHandover(community, beganFrom)).trustees : undefined;
@@ -77,7 +80,7 @@ const several = (count: number) => said(`${count} 位`, `${count} of them`);
 </script>
 
 <template>
-  <DialogFrame :heading="say(began ? T.anew : STEPS.trustees.name)" @close="$emit('close')">
+  <DialogFrame class="growing" :heading="say(began ? T.anew : STEPS.trustees.name)" @close="$emit('close')">
     <form @submit.prevent="name">
       <FormProblem :problem="problem" />
       <p>{{ say(T.who) }}</p>

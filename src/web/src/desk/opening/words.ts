@@ -203,8 +203,8 @@ export const T = {
   ),
   extend: said('参加的人不够时，可以延长投票吗？', 'May the voting be extended if too few take part?'),
   extendHint: said(
-    '现在只是留着这个可能，到时候再决定。现在不留，以后就不能延长。',
-    'This only keeps it possible; you decide later. Without it, the voting can never be extended.',
+    '现在只是留着这个可能，到截止以前再决定。现在不留，以后就不能延长。',
+    'This only keeps it possible; you decide before the voting ends. Without it, the voting can never be extended.',
   ),
   noExtension: said('不延长', 'No'),
   noRule: said('按本次的规则，投票不能延长。', 'By the rules of this vote it cannot be extended.'),

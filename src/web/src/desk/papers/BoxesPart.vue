@@ -33,12 +33,12 @@ const seals = computed(() => [
   { value: 'intact', name: say(T.intact) },
   { value: 'broken', name: say(T.broken) },
 ]);
-/** Whether every announced box is confirmed, and all its envelopes count. */
-const isEmptied = computed(
-  () =>
-    boxes.seals.length >= Math.max(1, own.contact?.boxes?.length ?? 0) &&
-    boxes.seals.every(({ tellers, valid, envelopes }) => tellers.length > 1 && valid >= envelopes),
+/** Whether two tellers have confirmed every announced box. */
+const isConfirmed = computed(
+  () => boxes.seals.length >= Math.max(1, own.contact?.boxes?.length ?? 0) && boxes.seals.every(({ tellers }) => tellers.length > 1),
 );
+/** A box may also hold envelopes that were recorded before the end, so fewer are no cause for a warning. */
+const isEmptied = computed(() => isConfirmed.value && boxes.seals.every(({ valid, envelopes }) => valid >= envelopes));
 
 const { sending, problem, wrong, key, send } = useForm();
 const record = (): Promise<void> =>
@@ -67,8 +67,8 @@ const record = (): Promise<void> =>
       <span lang="zh-CN">{{ one.place }} · {{ one.witnesses.join('、') }} {{ one.remark }}</span>
     </p>
     <p v-for="seal in boxes.seals" :key="seal.box"><strong lang="zh-CN">{{ seal.box }}</strong> {{ say(describeSeal(seal)) }}</p>
-    <div v-if="acts && boxes.takes_entries && !isEmptied" class="panel warn">
-      <p>{{ say(SEALS.first) }}</p>
+    <div v-if="acts && boxes.takes_entries && !isEmptied" class="panel" :class="{ warn: !isConfirmed }">
+      <p>{{ say(isConfirmed ? SEALS.rest : SEALS.first) }}</p>
       <RouterLink class="button" :to="linkTo('envelopes', own.community, own.id)">{{ say(SEALS.toDesk) }}</RouterLink>
     </div>
     <div v-if="acts || boxes.openings.length > 0" class="box-photos" :class="{ 'panel warn': boxes.photos === 0 && boxes.openings.length > 0 }">

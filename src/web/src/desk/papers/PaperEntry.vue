@@ -81,7 +81,7 @@ const remove = (index: number): void => void (papers.value = papers.value.filter
 <template>
   <form v-if="position < expected" ref="form" class="panel" novalidate @submit.prevent="goOn(items.length)">
     <h3 aria-live="polite">{{ say(paperNumber(position + 1, expected)) }}</h3>
-    <p v-if="service.demo" class="panel warn">{{ say(NEXT.demoCounts) }}</p>
+    <p v-if="$route.params['poll'] === service.tourPoll" class="panel warn">{{ say(NEXT.demoCounts) }}</p>
     <p class="hint">{{ say(T.keys) }}</p>
     <TextField
       v-for="({ label, hint }, field) in fields"

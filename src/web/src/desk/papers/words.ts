@@ -221,15 +221,20 @@ export const SEALS = {
     '先登记票箱里的信封，再登记开箱。按时投进票箱的信封，登记了才能计入。空的票箱不用登记。',
     'Record the envelopes in the boxes before you record the opening. Those that came in time count only once they are recorded. An empty box needs no entry.',
   ),
+  rest: said(
+    '票箱里的信封都扫过了，就在下面登记开箱。还有没扫的，请先去登记。',
+    'Once every envelope in the boxes is scanned, record the opening below. Record any others first.',
+  ),
   toDesk: said('去登记票箱里的信封', 'Record the envelopes in the boxes'),
   toCount: said('信封都登记完了，去登记开箱', 'All envelopes are recorded: go on to the opening'),
 };
 
 export function describeSeal({ sealed_at: sealed, envelopes, tellers, valid }: Schema<'BoxSeal'>): Said {
   const state =
-    tellers.length > 1 ? said(`两人已确认，已计入 ${valid} 个`, `confirmed by two; ${valid} count`) : said('等另一位计票人确认', 'waits for the other teller');
-  const earlier =
-    tellers.length > 1 && valid < envelopes ? said('（截止以前登记过的不在内，照样算数）', ', beside those recorded before the end') : said('', '');
+    tellers.length > 1
+      ? said(`两人已确认，截止以后登记了 ${valid} 个`, `confirmed by two; ${valid} recorded after the end`)
+      : said('等另一位计票人确认', 'waits for the other teller');
+  const earlier = tellers.length > 1 && valid < envelopes ? said('；截止以前登记过的照样算数', '; those recorded before it count too') : said('', '');
   return said(
     `${moment(sealed).zh} 封箱，${envelopes} 个信封。${state.zh}${earlier.zh}`,
     `sealed ${moment(sealed).en} with ${envelopes} envelopes: ${state.en}${earlier.en}`,

@@ -81,7 +81,11 @@ function callAssembly(petition: Petition): void {
         :mark="petition.taken_down"
         @done="petitionsQuery.again()"
       />
-      <div class="progress"><PetitionProgress :petition="petition" /></div>
+      <div class="progress"
+        ><PetitionProgress :petition="petition" /><p v-if="petition.area_is_rounded && !petition.area_is_withheld" class="soft small">{{
+          say(T.areaRounded)
+        }}</p></div
+      >
       <p v-if="may_read_names && petition.handed_in_at"><b>{{ say(petition.kind === 'first_meeting' ? T.superviseGroup : T.superviseMeeting) }}</b></p>
       <SignatureTable v-if="may_read_names" :community="community" :petition="petition.id" />
     </section>

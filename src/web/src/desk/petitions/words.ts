@@ -32,8 +32,12 @@ export const T = {
   callAssembly: said('按这份联名新建表决', 'Begin a poll on this petition'),
   toCancelled: said('重新发起第一步：看上次的表决', 'To begin again, first see the cancelled vote'),
   checkQuestion: said(
-    '请对照联名的内容（在“说明”里），把选票上的问题写完整（比如修什么、在哪里），再选对是哪一类事。',
-    'Complete the ballot’s question from the petition, which is quoted in the text: say what, and where. Then choose its kind of matter.',
+    '请对照联名的内容（在“说明”里），把选票上的问题写完整（比如修什么、在哪里），再写好全文。',
+    'Complete the ballot’s question from the petition, which is quoted in the text: say what, and where. Then write its full text.',
+  ),
+  areaRounded: said(
+    '面积向下取到整百分比，免得有人推算出谁签了名；街道看到的是准确的数。',
+    'The area is rounded down to a whole percent, so that nobody can work out who signed. The office sees the exact figure.',
   ),
   toPoll: said('已经新建了表决，看进度', 'See the poll that answers it'),
   extraordinaryAssembly: said('临时会议', 'Extraordinary assembly'),

@@ -106,7 +106,9 @@ onBeforeUnmount(() => clearTimeout(timer));
 const notice = computed(() => tried.value?.notice);
 
 // The road's warning about a petition is about the planned days, not about those in the announcement's fields.
-const warnings = computed(() => tried.value?.warnings ?? road.warnings.filter(({ code }) => code !== 'petition_limit' || next.action !== 'announce'));
+// What to tell the office about deliveries comes too late for the step that follows its answer.
+const OUTDATED: Readonly<Record<string, string>> = { announce: 'petition_limit', file: 'unreached' };
+const warnings = computed(() => tried.value?.warnings ?? road.warnings.filter(({ code }) => code !== OUTDATED[next.action]));
 const against = computed(() => warnings.value.filter((one) => speaksAgainst(one, next.action)));
 const isSettled = ref(false);
 const isNoteShown = ref(false);

@@ -112,7 +112,7 @@ function whileCounting(counting: Schema<'CountingNow'> | undefined): NextStep {
 const LAST_DAYS = 2;
 
 /** What the card shows beside a task's own words and button. */
-function addToTask({ kind, days_left: daysLeft }: Task, roles: readonly Role[]): Pick<NextStep, 'lines' | 'ways'> {
+function addToTask({ kind, poll, days_left: daysLeft }: Task, roles: readonly Role[]): Pick<NextStep, 'lines' | 'ways'> {
   const toDoors = roles.includes('canvasser') ? [TO_DOORS] : [];
   switch (kind) {
     case 'remind_voters':
@@ -123,7 +123,7 @@ function addToTask({ kind, days_left: daysLeft }: Task, roles: readonly Role[]):
     case 'envelopes':
       return { lines: [NEXT.emptyBoxesHow], ways: [{ name: NEXT.toOpening, path: 'count' }] };
     case 'finish_count':
-      return { lines: service.demo ? [NEXT.demoCounts] : [], ways: [] };
+      return { lines: poll === service.tourPoll ? [NEXT.demoCounts] : [], ways: [] };
     case 'elect_again':
     case 'post_result':
     case 'make_final':
@@ -137,7 +137,7 @@ function addToTask({ kind, days_left: daysLeft }: Task, roles: readonly Role[]):
 export function findNextStep(progress: Progress, roles: readonly Role[], first: Task | undefined, tasks: readonly Task[]): NextStep {
   const { poll, road } = progress;
   const byState = findByState(progress, roles);
-  // These lead to the step by a screen of their own. 记下已经备案 beside the filing's task would be read as “handed in”.
+  // These lead to the step by a screen of their own. Beside the filing's task, its last step would be read as “handed in”.
   const isStepListed = tasks.some(({ step, kind }) => step !== undefined || ['publish_candidates', 'file_result'].includes(kind));
   const name = (road.next && STEPS[road.next.action]) ?? T.next;
   // A step that the service does not advise yet stays possible, as a side button.

@@ -80,7 +80,7 @@ export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
     fixes: said('之后不能再提异议。', 'Nobody can object any more.'),
   },
   file: {
-    name: said('记下已经备案', 'Record the filing'),
+    name: said('公开“已经备案”', 'Make the filing public'),
     publishes: said('公开页会写明已经备案。', 'The public page says that the result is filed.'),
     fixes: said('这次表决到此结束。', 'This ends the vote.'),
   },

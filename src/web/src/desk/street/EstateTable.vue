@@ -17,7 +17,13 @@ import { describeStatus, STEP_COUNT, STEPS, type EstateRow } from './status.ts';
 import { countFurther, T } from './words.ts';
 
 const { rows } = defineProps<{ rows: readonly EstateRow[]; withStreet: boolean }>();
-const rowsWithStatus = computed(() => rows.map((row) => ({ ...row, status: describeStatus(row) })));
+/** The service puts the newest poll first, which may be a draft that no owner knows of. */
+function leadWithPublicPoll(row: EstateRow): EstateRow {
+  const { poll, other_polls: others } = row;
+  const lead = others.find(({ state }) => state !== 'draft');
+  return poll?.state === 'draft' && lead ? { ...row, poll: lead, other_polls: [poll, ...others.filter((other) => other !== lead)] } : row;
+}
+const rowsWithStatus = computed(() => rows.map((row) => ({ ...leadWithPublicPoll(row), status: describeStatus(row) })));
 const MEASURES = ['people', 'area'] as const;
 /** Removes the estate's name from the start of a poll's title, because it would fill the narrow cell. */
 const shortTitle = (title: string, estate: string): string => (title.startsWith(estate) && title.slice(estate.length)) || title;

@@ -59,7 +59,7 @@ async function loadPage(cursor: string | undefined) {
 const tiles = computed(() => {
   if (!summary.value || !figures.value) return [];
   const { owners, polls, voting, waiting, overdue } = figures.value;
-  const estatesCaption = said('个小区', 'estates');
+  const estatesCaption = said('个小区', 'of the estates');
   return [
     {
       state: '',
@@ -69,7 +69,14 @@ const tiles = computed(() => {
       total: summary.value.estates,
       caption: said(`个，${count(owners)} 位业主`, `with ${count(owners)} owners`),
     },
-    { state: 'voting', name: T.polls, icon: Vote, tone: 'good', total: polls, caption: said(`场，${voting} 个小区正在投票`, `${voting} estates voting`) },
+    {
+      state: 'voting',
+      name: T.polls,
+      icon: Vote,
+      tone: 'good',
+      total: polls,
+      caption: said(`场，${voting} 个小区正在投票`, `with voting in ${voting} of the estates`),
+    },
     { state: 'waiting', name: T.waiting, icon: Clock, tone: waiting > 0 ? 'warn' : '', total: waiting, caption: estatesCaption },
     { state: 'overdue', name: T.overdue, icon: CircleAlert, tone: overdue > 0 ? 'bad' : '', total: overdue, caption: estatesCaption },
   ];

@@ -19,7 +19,8 @@ const { community, estateName, term, member = undefined } = defineProps<{ commun
 const emit = defineEmits<{ close: []; done: [] }>();
 const { sending, problem, key, send } = useForm();
 const invitation = shallowRef<Schema<'TermInvitation'>>();
-const title = member ? OFFICES[member.office] : T.caretaker;
+// The link's page names the role of the account, which a deputy shares with the other members.
+const title = member ? OFFICES[member.office === 'deputy' ? 'member' : member.office] : T.caretaker;
 
 const staff = ask(() => readStaff(community));
 const colleagues = computed(() => {

@@ -4,6 +4,7 @@ import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { count, people, short } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
+import { large } from '../../base/size.ts';
 import { twoThirds } from '../../public/turnout/quorum.ts';
 import { dayOfMonth, nameDay } from '../road/dates.ts';
 import { labelled, W } from '../words.ts';
@@ -41,7 +42,7 @@ function labelOf(day: number, index: number): Said {
   if (day === today) return W.today;
   if (index === days.length - 1) return T.closes;
   // The first label has the month, and is too wide for narrow columns.
-  return index === 0 && days.length <= WIDE_COLUMNS ? short(nameDay(day)) : said(`${dayOfMonth(day)}日`, `${dayOfMonth(day)}`);
+  return index === 0 && days.length <= WIDE_COLUMNS && !large.value ? short(nameDay(day)) : said(`${dayOfMonth(day)}日`, `${dayOfMonth(day)}`);
 }
 </script>
 

@@ -20,11 +20,12 @@ import { T } from './words.ts';
 const { progress } = defineProps<{ progress: Progress }>();
 const emit = defineEmits<{ close: []; done: [] }>();
 const end = closeOf(progress.poll);
-const until = ref(end ?? '');
 const latest = progress.road.voting?.extend_until;
+// There is only one extension, so the proposal leaves no day unused.
+const until = ref(latest ?? '');
 const isLater = computed(() => Date.parse(until.value) > Date.parse(end ?? ''));
 const describeEnds = (present: Said, last: Said): Said =>
-  said(`现在定在 ${present.zh} 截止。请选一个更晚的时间，最晚到 ${last.zh}。`, `It now ends on ${present.en}. Choose a later time, up to ${last.en}.`);
+  said(`现在定在 ${present.zh} 截止。最晚可以延长到 ${last.zh}。`, `It now ends on ${present.en}. It can be extended up to ${last.en}.`);
 const { sending, problem, wrong, send } = useForm();
 const extend = (): Promise<void> =>
   send(async () => {

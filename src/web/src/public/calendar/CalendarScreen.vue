@@ -42,7 +42,7 @@ const W = {
   ),
   met: said('已按期完成', 'done in time'),
   missed: said('逾期完成', 'done late'),
-  notHung: said('公告还没有贴齐，从最后一处贴出那天起算。', 'Its notice does not hang at all places yet; the period begins when it hangs at the last one.'),
+  notHung: said('公告还没有贴齐，期限按最后一处贴出的日子算。', 'Its notice does not hang at all places yet; the period begins when it hangs at the last one.'),
   runs: said('未满', 'still running'),
   first: said('除了投票期，开始的当天不算，从第二天起算；最后一天是节假日的，顺延到下一个工作日。《民法典》第二百零一条、二百零三条', 'Except for the voting, the first day is not counted; a period that would end on a rest day ends on the next working day. Civil Code, articles 201 and 203'),
   overrides: said('未满期限就进行的', 'Periods that were not waited for'),
@@ -77,7 +77,7 @@ function describeHanging(step: Step, steps: readonly Step[]): Said | undefined {
   const began = period(poll, PERIOD_OF[step.action] ?? '')?.began;
   const isLast = steps.filter(({ action }) => action === step.action).pop() === step;
   if (!began || !isLast || day(began).zh === day(step.at).zh) return undefined;
-  return said(`这是网上公布的时间；公告${day(began).zh}贴好，期限从那天算起。`, `That was online. Its notice was hung on ${day(began).en}, when its period began.`);
+  return said(`这是网上公布的时间；公告${day(began).zh}贴好，期限按这个日子算。`, `That was online. Its notice was hung on ${day(began).en}, and its period follows from that day.`);
 }
 
 /** The voting ends as announced, even if the service closes it later. */
