@@ -4792,7 +4792,7 @@ paths:
         withdrawn. The community's roll is published again, and all periods restart. Only the chair may do this.
 
         After a published result, the draft has only the undecided questions, always a title of its own, and the arrangements that any
-        next vote takes over. The road's `can_repeat` says whether there are such questions.
+        next vote takes over. The road's `can_repeat` says whether there are such questions, and no later poll asks them.
       operationId: polls_begin_again
       parameters:
       - name: community
@@ -31443,7 +31443,7 @@ components:
         left_on:
           type: string
           format: date
-          description: The day on which the member left, if that came before the meeting but was posted after it. Only until the minutes are entered.
+          description: The day on which the member left, if that came before the meeting but was posted after it.
         name:
           type: string
         office:

@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use actix_web::body::{EitherBody, MessageBody};
 use actix_web::dev::{ServiceRequest, ServiceResponse};
-use actix_web::http::header::{HeaderName, HeaderValue};
+use actix_web::http::header::{CACHE_CONTROL, HeaderName, HeaderValue, VARY};
 use actix_web::middleware::Next;
 use actix_web::{Error, HttpMessage as _, HttpRequest, ResponseError as _, web};
 
@@ -106,6 +106,10 @@ pub(in crate::api) async fn middleware(
         && let Ok(value) = HeaderValue::from_str(&to_rfc3339(service.now()))
     {
         headers.insert(HeaderName::from_static("yepiao-test-clock"), value);
+        // Days can pass within the minute for which a browser keeps a public answer. It never reuses one that varies by `*`.
+        if headers.get(CACHE_CONTROL).is_some_and(|value| value.as_bytes().ends_with(b"max-age=60")) {
+            headers.append(VARY, HeaderValue::from_static("*"));
+        }
     }
     if service.clock().is_demo() {
         headers.insert(HeaderName::from_static("yepiao-demo"), HeaderValue::from_static(DEMO_WARNING));

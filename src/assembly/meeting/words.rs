@@ -28,13 +28,20 @@ pub(crate) fn call_off(day: Date, plan: &Plan, reason: &str) -> String {
     format!("原定于{} {} 在{}召开的业主委员会会议取消。\n原因：{reason}", spoken(day), plan.time, plan.place)
 }
 
-/// The notice of what a meeting has resolved.
-pub(crate) fn report(day: Date, plan: &Plan, minutes: &Minutes) -> String {
+/// Why a member who left on `day` is still counted.
+pub(crate) fn explain_departure(member: &Attendee, day: Date) -> String {
+    format!("{}已于{}离任，但开会以前还没有登记，所以仍算在全体委员里。", member.name, spoken(day))
+}
+
+/// The notice of what a meeting has resolved. `find_departure` gives the day on which a member had left.
+pub(crate) fn report(day: Date, plan: &Plan, minutes: &Minutes, find_departure: impl Fn(&Attendee) -> Option<Date>) -> String {
     let mut lines = vec![format!("业主委员会于{}在{}召开会议。{}", spoken(day), plan.place, describe_attendance(minutes))];
     lines.push(format!("出席：{}。", list_names(minutes, |member| member.is_present)));
-    if minutes.count_present() < minutes.members.len() {
-        lines.push(format!("缺席：{}。", list_names(minutes, |member| !member.is_present)));
+    let is_absent = |member: &Attendee| !member.is_present && find_departure(member).is_none();
+    if minutes.members.iter().any(is_absent) {
+        lines.push(format!("缺席：{}。", list_names(minutes, is_absent)));
     }
+    lines.extend(minutes.members.iter().filter_map(|member| Some(explain_departure(member, find_departure(member)?))));
     for (number, resolution) in (1_usize..).zip(&minutes.resolutions) {
         lines.push(format!("{number}. {}", resolution.text));
         lines.push(format!("表决结果：{}", describe_verdict(minutes, resolution)));

@@ -10,7 +10,7 @@ use jiff::civil::Date;
 use super::choice::{describe_run_off, has_choice, introduce_run_off};
 use super::known::{listed, or_gap};
 use super::period::provisional_last_day;
-use super::words::{counting_words_by_number, describe_counting, ranking_words};
+use super::words::{counting_words_by_number, describe_counting, describe_least_number, ranking_words};
 use super::{Kind, Known, Notice, Part, PartText, Window, silence_words};
 use crate::assembly::course::Course;
 use crate::assembly::nomination::shown_building;
@@ -157,7 +157,9 @@ fn text(kind: Kind, part: Part, (facts, known): (&Facts<'_, Agenda>, &Known), wi
         Part::TimeWindow => time(kind, facts, window),
         Part::PlaceAndWay => place(kind, facts, known),
         Part::CountingRules if kind == Kind::Meeting => {
-            let ranking = election(facts.package).map(|_| ranking_words(facts.rules)).unwrap_or_default();
+            let ranking =
+                election(facts.package).map(|item| ranking_words(facts.rules) + &describe_least_number(item, facts.rules));
+            let ranking = ranking.unwrap_or_default();
             format!("{}{ranking}{}", counting_words_by_number(facts.package), describe_run_off(facts.package, facts.rules))
         }
         Part::CountingRules if kind == Kind::Result => counting_words_by_number(facts.package),
@@ -207,7 +209,9 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
         Kind::Meeting => {
             let run_off = introduce_run_off(package, &known.first_round);
             let (title, items) = (&package.title, items(package));
-            format!("{run_off}召开业主大会“{title}”，采用书面征求意见的形式，表决下列事项。没有公告的事项不表决。\n{items}")
+            let explain = |last: &String| format!("“{last}”没有形成决定的事项，现在重新表决；上次投过票的，也请再投一次。");
+            let repeat = known.repeated.as_ref().map(explain).unwrap_or_default();
+            format!("{run_off}{repeat}召开业主大会“{title}”，采用书面征求意见的形式，表决下列事项。没有公告的事项不表决。\n{items}")
         }
         Kind::VotingOpens => format!("业主大会“{}”现在开始投票。", package.title),
         Kind::Reminder => format!("业主大会“{}”正在投票。还没有投票的业主，请在截止前投票。", package.title),
@@ -267,7 +271,10 @@ fn place(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
         Kind::Roll | Kind::Candidates => format!("附件随本公告张贴，也可以扫下方的二维码查看，网址 {host} 。"),
         Kind::DraftRules => format!("全文随本公告张贴，也可以到{office}查看。"),
         Kind::CallForCandidates => {
-            format!("可以扫下方的二维码报名，网址 {host} ；也可以到{office}填写报名表。咨询电话：{}。", or_gap(&known.phone))
+            format!(
+                "可以扫下方的二维码报名，网址 {host} ；也可以到{office}填写报名表。咨询电话：{}。过了报名时间的，公布候选人以前仍可补报。",
+                or_gap(&known.phone)
+            )
         }
         _ if kind.is_about_voting() && !facts.rules.takes_electronic_votes() => format!(
             "网上表决请用政府指定的平台。也可以投纸质选票，投票箱在：{}。行动不便的，请打电话 {}，工作人员上门帮助。",

@@ -22,6 +22,8 @@ pub(crate) struct Known {
     pub(crate) group: [Vec<String>; 2],
     /// The title of the first round, if the poll is a run-off.
     pub(crate) first_round: String,
+    /// The title of the poll whose undecided questions this one asks again, if any.
+    pub(crate) repeated: Option<String>,
     /// Whether nominations were taken over from an earlier attempt.
     pub(crate) has_copied_nominations: bool,
     /// The tellers of the poll.

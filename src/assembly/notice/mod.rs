@@ -23,6 +23,7 @@ mod tests;
 pub use fault::NoticeFault;
 pub use kind::{Kind, Part};
 pub(crate) use known::Known;
+pub(crate) use words::reword_for_paper;
 pub use words::{counting_words, silence_words};
 
 use jiff::civil::Date;

@@ -2,7 +2,7 @@
 
 use super::choice::choice_words;
 use crate::election::outcome::{Language, Majority};
-use crate::election::package::{Agenda, AgendaItem, Package};
+use crate::election::package::{Agenda, AgendaItem, CommitteeItem, Package};
 use crate::election::rules::{NonResponse, Ranking, Rules, TieRule};
 
 const QUORUM: &str = "须由专有部分面积占比三分之二以上且人数占比三分之二以上的业主参与表决。";
@@ -81,6 +81,28 @@ pub(super) fn ranking_words(rules: &Rules) -> String {
         TieRule::Lot => "抽签",
     };
     format!("候选人的名次{order}；并列而影响当选的，{tie}决定。")
+}
+
+/// How many have to be elected for a committee to come about. Empty for a by-election, where any number will do.
+pub(super) fn describe_least_number(item: &CommitteeItem, rules: &Rules) -> String {
+    match item.committee(rules).least {
+        0 | 1 => String::new(),
+        least => format!("得票过半的不足 {least} 人，业主委员会不能产生。"),
+    }
+}
+
+/// An item's signed sentences as a paper says them. Where no committee came about, they call those with both majorities 当选.
+/// Verifiers compare them byte for byte, so they cannot be changed, but owners would take those candidates for members.
+pub(crate) fn reword_for_paper<'s>(sentences: impl IntoIterator<Item = &'s str>) -> Vec<String> {
+    const FAILURE: &str = "不足最低人数，业主委员会未能产生。";
+    let sentences: Vec<&str> = sentences.into_iter().collect();
+    let has_failed = sentences.iter().any(|sentence| sentence.ends_with(FAILURE));
+    let reword = |sentence: &str| match sentence {
+        _ if !has_failed => sentence.to_owned(),
+        _ if sentence.ends_with(FAILURE) => sentence.replace("，当选 ", "，得票过半的 ") + "得票过半的也不就任，要重新选举。",
+        _ => sentence.replace("，当选（民法典第二百七十八条）", "，因为不足最低人数，不就任"),
+    };
+    sentences.into_iter().map(reword).collect()
 }
 
 /// 不投票的后果.

@@ -3,7 +3,7 @@
 //! Each batch of estates is loaded with a fixed number of SQL queries. The overview therefore has only a part of each estate's
 //! [`tasks`]: all legal duties, but no notices and none of the steps before the announcement.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use jiff::civil::Date;
 
@@ -19,6 +19,7 @@ use crate::flows::base::column;
 use crate::flows::governance::duties::{self, EstateOverviewData};
 use crate::flows::upkeep::tasks::{self, Area, EstateFacts, Task, Urgency};
 use crate::flows::voting::casting::turnout::Turnout;
+use crate::flows::voting::filing::{self, OfficeEvent};
 use crate::flows::voting::notices;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{Context, Error, Result};
@@ -86,6 +87,7 @@ pub(crate) struct EstateOverview {
     pub(crate) poll: Option<PollOverview>,
     /// The other active polls: open polls first, then newest first.
     pub(crate) other_polls: Vec<PollOverview>,
+    pub(crate) has_unanswered_filing: bool,
     pub(crate) objection_count: i64,
     /// The id of a poll with unanswered objections.
     pub(crate) poll_with_objections: Option<String>,
@@ -105,6 +107,8 @@ pub(in crate::flows) struct PollCounts {
     pub(in crate::flows) objections: HashMap<String, i64>,
     /// Only of the polls that are announced.
     pub(in crate::flows) preparations: Preparations,
+    /// The polls whose filing was handed in, and has no answer.
+    pub(in crate::flows) unanswered_filings: HashSet<String>,
 }
 
 impl EstateOverview {
@@ -144,7 +148,10 @@ impl EstateOverview {
     }
 
     pub(crate) fn needs_office_action(&self) -> bool {
-        self.chair == ChairState::Missing || self.has_unhandled_petition() || self.has_term_proposal()
+        self.chair == ChairState::Missing
+            || self.has_unhandled_petition()
+            || self.has_term_proposal()
+            || self.has_unanswered_filing
     }
 
     pub(crate) fn needs_attention(&self) -> bool {
@@ -212,7 +219,11 @@ fn load_poll_counts(ctx: &mut Context<'_>, polls: &[Poll]) -> Result<PollCounts>
     let ids: Vec<&str> = polls.iter().map(|poll| poll.row.id.as_str()).collect();
     let announced: Vec<&str> =
         polls.iter().filter(|poll| poll.phase() == Phase::Announced).map(|poll| poll.row.id.as_str()).collect();
+    let unfiled = polls.iter().filter(|poll| matches!(poll.phase(), Phase::Published | Phase::Final));
+    let mut exchanges = filing::read_exchanges_of(ctx, &unfiled.map(|poll| poll.row.id.as_str()).collect::<Vec<_>>())?;
+    exchanges.retain(|_, own| own.last().is_some_and(|last| last.event == OfficeEvent::HandedIn));
     Ok(PollCounts {
+        unanswered_filings: exchanges.into_keys().collect(),
         turnouts: overview::poll_turnouts(ctx.conn, &ids)?,
         objections: overview::count_unanswered_objections(ctx.conn, &ids)?.into_iter().collect(),
         preparations: overview::load_preparations(ctx.conn, &announced)?,
@@ -290,6 +301,7 @@ fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<St
             chair_account,
             poll: main_poll.map(describe).transpose()?,
             other_polls: sorted_polls.into_iter().rev().map(describe).collect::<Result<_>>()?,
+            has_unanswered_filing: poll_ids.clone().any(|poll| counts.unanswered_filings.contains(poll)),
             objection_count: poll_ids.clone().filter_map(|poll| counts.objections.get(poll)).sum(),
             poll_with_objections: poll_ids.filter(|poll| counts.objections.contains_key(*poll)).min().cloned(),
             deadlines: list_deadlines(&facts, &tasks, &proposals, ctx.now)?,

@@ -29,6 +29,14 @@ fn a_backdated_departure_makes_no_meeting_quorate(server: &Server) {
     assert_eq!(members.as_array().unwrap().iter().filter(|member| member["left_on"] == json!(day(server, -10))).count(), 2);
     assert_eq!([verdict(&meeting), verdict(&draft(&working, -1))], ["too_few_present"; 2]);
     assert_eq!(verdict(&draft(&working, 0)), "passed_with_seats_empty");
+    // So are those who read the minutes or their notice.
+    let minutes = director.get(&format!("{meeting}/minutes")).text;
+    step(director, &meeting, "notice").ok(200);
+    let board = director.get(&format!("{}/board", working.estate.path)).ok(200);
+    let notice = director.get(&format!("{}/board/{}/print", working.estate.path, board["items"][0]["id"].as_str().unwrap())).text;
+    for paper in [minutes, notice] {
+        assert_eq!(paper.matches("离任，但开会以前还没有登记").count(), 2, "{paper}");
+    }
 }
 
 fn to_move_the_term_or_undo_a_seat_changes_no_past_meeting(server: &Server) {

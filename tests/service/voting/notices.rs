@@ -148,6 +148,7 @@ fn the_roll_and_the_full_texts_are_printed_with_their_notices(server: &Server) {
     chair = server.signs_in(&chair.login, PASSWORD);
     let page = server.get(&public);
     assert!(page.status == 200 && !page.text.contains(line) && chair.get(&staff).text.contains(line));
+    assert!(page.text.contains("附件已经不在网上"));
 
     let at = |days: i64| jiff::Timestamp::from_second(server.now().as_second() + days * 86_400).unwrap().to_string();
     step(&chair, "announce", json!({ "opens": at(20), "closes": at(40) }));

@@ -25,6 +25,7 @@ fn the_roll_hangs_out_masked_for_its_period(server: &Server) {
     // No search engine keeps it; whoever has it already is not sent it again.
     assert_eq!(answer.header("x-robots-tag"), Some("noindex, nofollow, noarchive"));
     assert_eq!(answer.header("cache-control"), Some("public, max-age=60"));
+    assert_eq!(answer.header("vary"), Some("*"), "this service's clock can jump");
     let again = format!("/api/v1/public/polls/{}/roll", stage.id);
     let again = server.request("GET", &again).header("If-None-Match", &answer.etag()).send();
     assert_eq!((again.status, again.text.as_str()), (304, ""));

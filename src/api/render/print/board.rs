@@ -60,12 +60,12 @@ fn list_remarks(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<Vec<String
         remarks.extend(period.zip(accounts).map(|(period, accounts)| {
             let (from, until) = (spoken(period.from), spoken(period.until));
             format!(
-                "最初公布的是{from}至{until}的账目：期初余额 {} 元，期末余额 {} 元。",
+                "下面是更正以后的数字。更正以前，最初公布的是{from}至{until}的账目：期初余额 {} 元，期末余额 {} 元。",
                 Balance(accounts.opening),
                 Balance(accounts.closing)
             )
         }));
-        remarks.extend(settlement.map(|settlement| format!("最初公布的结算是 {} 元。", Yuan(settlement.final_sum))));
+        remarks.extend(settlement.map(|settlement| format!("更正以前，最初公布的结算是 {} 元。", Yuan(settlement.final_sum))));
     }
     if let Some(closing) = board::find_mismatched_closing_balance(ctx, entry)? {
         remarks.push(format!("上一期现在的期末余额是 {} 元，和这里的期初余额不一致。", Balance(closing)));

@@ -8,10 +8,17 @@ use crate::api::state::service::Service;
 use crate::assembly::convener::Convener;
 use crate::assembly::meeting::{Attendee, Minutes, words};
 use crate::assembly::notice::draft::spoken;
+use crate::assembly::term::Term;
 use crate::flows::governance::meetings::Meeting;
 use crate::store::accounts::community::Community;
 
-pub(in crate::api) fn render_minutes(service: &Service, estate: &Community, meeting: &Meeting, minutes: &Minutes) -> Document {
+pub(in crate::api) fn render_minutes(
+    service: &Service,
+    estate: &Community,
+    term: &Term,
+    meeting: &Meeting,
+    minutes: &Minutes,
+) -> Document {
     let (mut sheet, plan) = (Report::new("业主委员会会议记录"), &meeting.plan);
     let posted = meeting.called_on.map_or_else(|| "会前没有在小区主页上公告".to_owned(), spoken);
     let guests = if minutes.guests.is_empty() { "无" } else { &minutes.guests };
@@ -22,6 +29,11 @@ pub(in crate::api) fn render_minutes(service: &Service, estate: &Community, meet
         plan.place
     ));
     sheet.add_text(words::describe_attendance(minutes));
+    for member in &minutes.members {
+        if let Some(day) = meeting.find_departure(term, member) {
+            sheet.add_text(words::explain_departure(member, day));
+        }
+    }
     sheet.add_heading("一、议程");
     sheet.add_text(words::number_agenda(plan).join("\n"));
     if !minutes.discussion.is_empty() {
@@ -38,8 +50,9 @@ pub(in crate::api) fn render_minutes(service: &Service, estate: &Community, meet
     }
     sheet.add_heading("三、出席委员签字");
     let to_row = |member: &Attendee| {
+        let absence = if meeting.find_departure(term, member).is_some() { "已离任" } else { "缺席" };
         let (attendance, signature) =
-            if member.is_present { ("出席", Cell::Empty) } else { ("缺席", Cell::text("不签字")) };
+            if member.is_present { ("出席", Cell::Empty) } else { (absence, Cell::text("不签字")) };
         vec![Cell::text(&member.name), Cell::text(&member.office), Cell::text(attendance), signature]
     };
     sheet.add_table(&["姓名", "职务", "到会", "本人签字（确认以上记录属实）"], minutes.members.iter().map(to_row).collect());

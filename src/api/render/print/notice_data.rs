@@ -104,8 +104,13 @@ fn render_annexes(
 ) -> Result<Markup, Error> {
     let package = polls::package(ctx, poll)?;
     let frame = &frame.clone().with_subject(&heading(&package.community, &poll.title_with_extent()));
-    let mut pages = Vec::new();
-    for annex in notices::list_annexes(ctx, poll, notice, reader)? {
+    let (listed, mut pages) = (notices::list_annexes(ctx, poll, notice, reader)?, Vec::new());
+    // The notice still names its annex, so an owner would look for it.
+    if listed.is_empty() && reader == Audience::Public && matches!(notice.text.kind, Kind::Roll | Kind::Candidates) {
+        let text = "附件里有个人信息。公示的时间过了，或者已经公布了新的版本，网上就不再显示。要查看的，请联系公告上写的受理人。";
+        return Ok(annexes::render_texts(frame, "附件", &[("附件已经不在网上".to_owned(), text.to_owned())]));
+    }
+    for annex in listed {
         pages.push(match annex {
             Annex::Roll(voters, digest) => annexes::render_roll(frame, &voters, digest, &poll.extent),
             Annex::Shares(table) => shares::render_shares(frame, &table),

@@ -242,6 +242,7 @@ fn office_action_cell(row: &EstateOverview) -> Cell {
     match (row.has_unhandled_petition(), row.chair) {
         (true, _) => Cell::Label(["联名已递交", "petition handed in"]),
         (false, ChairState::Missing) => Cell::Label(["还没有负责人", "no chair yet"]),
+        (false, _) if row.has_unanswered_filing => Cell::Label(["备案已递交", "filing handed in"]),
         (false, _) => Cell::Empty,
     }
 }

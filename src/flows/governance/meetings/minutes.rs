@@ -5,7 +5,7 @@ use zeroize::Zeroizing;
 use crate::assembly::duties::{Law, Offset};
 use crate::assembly::meeting::{Absence, Attendee, Minutes, Needed, Resolution, words};
 use crate::flows::accounts::audit::{self, Action};
-use crate::flows::accounts::committee::StoredTerm;
+use crate::flows::accounts::committee::{self, StoredTerm};
 use crate::flows::base::fields::{self, invalid_field};
 use crate::flows::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::flows::governance::board::{self, NewEntry};
@@ -111,7 +111,8 @@ pub(crate) fn post_resolutions(ctx: &mut Context<'_>, access: &CommunityAccess, 
         return Err(Refusal::MinutesUnsigned.into());
     }
     let title = format!("{}{}", words::title(meeting.day), if minutes.has_passed_any() { "决定" } else { "情况" });
-    let text = words::report(meeting.day, &meeting.plan, minutes);
+    let term = committee::load_term(ctx, access.community(), &meeting.row.term_id)?.term;
+    let text = words::report(meeting.day, &meeting.plan, minutes, |member| meeting.find_departure(&term, member));
     let names = evidence::list_digests(ctx, &meeting, minutes)?;
     let entry = board::post_staff_entry(ctx, access, NewEntry { names, ..build_entry(title, text) })?;
     (meeting.row.state, meeting.row.notice_entry) = (MeetingState::Posted, Some(entry.row.id));

@@ -129,6 +129,13 @@ fn load_term_in_office(ctx: &mut Context<'_>, row: &MeetingRow, day: Date) -> Re
     Ok(meeting_term.term)
 }
 
+impl Meeting {
+    /// The day on which a member left who still counts, because that was posted only after the meeting.
+    pub(crate) fn find_departure(&self, term: &Term, member: &Attendee) -> Option<Date> {
+        term.find_member(&member.id)?.left_on.filter(|day| *day <= self.day)
+    }
+}
+
 /// The members who count on `day`, all initially marked as absent.
 pub(crate) fn list_members(term: &Term, day: Date) -> Vec<Attendee> {
     let sitting_members = term.deciding_on(day).into_iter();

@@ -141,8 +141,8 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
         Duty::EnterOffices => Wording {
             title: ["登记主任、副主任", "Enter the director and deputies"],
             hint: [
-                "照签过字的《当选名单》选出来，业主就能看到",
-                "Choose them as on the signed list of the elected, so that owners see them",
+                "把首次会议推选的人填进系统，业主就能看到；不用再开会",
+                "Enter whom the first meeting chose, so that owners see them. It need not meet again",
             ],
             button: ["去登记", "Enter"],
             screen: TERM,

@@ -242,7 +242,7 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
             "Do not wait until the result is final. Print the list of the elected, write in the offices, sign it, and upload only that for now",
         ]
         .map(str::to_owned),
-        button: ["去上传", "Upload"],
+        button: ["去打印、上传", "Print and upload"],
         screen: poll_words::OFFICERS_SCREEN.to_owned(),
         is_screen_of_poll: true,
         ..task

@@ -148,7 +148,7 @@ pub(super) const ANNOUNCE: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["发布会议公告", "Announce the meeting"],
-        hint: ["定下投票的时间", "Set the days of the voting"],
+        hint: ["召开业主大会：定下全体业主投票的时间", "It calls the assembly: set the days on which the owners vote"],
         button: ["去发布", "Announce"],
         screen: Screen::Poll(""),
     },
@@ -471,6 +471,19 @@ pub(super) const RECORD_ANSWER: Template = Template {
         button: ["去记下", "Record"],
         screen: Screen::Poll("filing"),
     },
+};
+
+/// The same wait, as the office sees it.
+pub(super) const REVIEW_FILING: Template = Template {
+    roles: &[Role::Supervisor],
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["小区已经递交备案材料，请答复", "The estate has handed in its filing: answer it"],
+        hint: ["材料在这里也能看；答复以后，由小区记下", "Its papers are here too. The estate records your answer"],
+        button: ["看材料", "See the papers"],
+        screen: Screen::Poll("filing"),
+    },
+    ..RECORD_ANSWER
 };
 
 pub(super) const CORRECT_FILING: Template = Template {

@@ -21,7 +21,10 @@ pub(super) const ELECT_AGAIN: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["这次选举没有成功：请重新选举", "The election has failed: hold it again"],
-        hint: ["原来的事项和报名不用重填", "Its questions and nominations need not be entered again"],
+        hint: [
+            "原来的事项和报名不用重填，各项公示要重走一遍",
+            "Its questions and nominations are kept, but every publication is repeated",
+        ],
         button: ["去重新选举", "Begin again"],
         screen: Screen::Poll(""),
     },

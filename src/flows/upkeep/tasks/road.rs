@@ -20,7 +20,7 @@ use crate::flows::voting::filing::{self, FilingWait};
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::voting::timeline::{self, PhaseProgress};
 use crate::flows::voting::{nominations, review};
-use crate::flows::{Context, Error, Refusal, Result};
+use crate::flows::{Context, Error, Refusal, Result, Right};
 use crate::store::Millis;
 use crate::store::accounts::membership;
 use crate::store::voting::poll_staff;
@@ -298,7 +298,12 @@ pub(super) fn find_publishing_task(poll: &Poll, duties: &[OpenDuty]) -> Option<T
 /// The one task that stands for a poll's filing.
 pub(super) fn find_filing_task(poll: &Poll, duties: &[OpenDuty], today: Date) -> Option<Task> {
     let open_duty = find_duty(duties, poll, &[Duty::FileResult, Duty::ReportDecision])?;
-    let task = describe_duty(open_duty, Some(&poll.row.id));
+    let mut task = describe_duty(open_duty, Some(&poll.row.id));
+    if poll.has_elected_nobody() {
+        let words =
+            ["没有选出委员，备案的是表决决定的其他事项。", "Nobody was elected, so only the vote's other decisions are filed."];
+        task.details.push(words.map(str::to_owned));
+    }
     let has_time = days::count_days(today, open_duty.due.value) > SOON_DAYS;
     if poll.phase() == Phase::Final || task.tickable_duty.is_some() || !has_time {
         return Some(task);
@@ -317,6 +322,7 @@ fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
     }
     // Handing in ends the duty, so what is left has no date.
     tasks.extend(filing::find_progress(ctx, poll)?.and_then(|(_, wait)| match wait {
+        FilingWait::Answer if !facts.counted.access.has_right(Right::Prepare) => Some(words::REVIEW_FILING.build()),
         FilingWait::Answer => Some(words::RECORD_ANSWER.build()),
         FilingWait::Correction => Some(words::CORRECT_FILING.build()),
         FilingWait::LastStep => (poll.phase() == Phase::Final).then(|| words::RECORD_FILING.build().with_step(StepAction::File)),

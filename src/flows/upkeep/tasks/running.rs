@@ -16,6 +16,7 @@ use crate::flows::upkeep::tasks::backlogs::PollBacklogs;
 use crate::flows::upkeep::tasks::days::{describe_holiday, fill_day};
 use crate::flows::upkeep::tasks::petitions::PetitionPlan;
 use crate::flows::upkeep::tasks::polls::find_last_day;
+use crate::flows::upkeep::tasks::repeats;
 use crate::flows::voting::casting::turnout::Turnout;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::voting::timeline::{self, PhaseProgress};
@@ -112,6 +113,7 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
     };
     let [tag, dated, undated] = match describe_phase(phase) {
         [_, dated, undated] if poll.has_decided_nothing() => [["没有形成决定", "nothing decided"], dated, undated],
+        [_, dated, undated] if repeats::has_failed(poll) => [["没有选出委员", "nobody elected"], dated, undated],
         words => words,
     };
     let awaits_notice = matches!(phase, Phase::RollPublished | Phase::CandidatesPublished | Phase::Published)
@@ -125,6 +127,9 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
         _ if awaits_notice => ["公告贴好以后才开始算公示期", "The period begins once the notice hangs"].map(str::to_owned),
         _ if phase == Phase::Final && poll.has_decided_nothing() => {
             ["公示期已满", "The time to object is over"].map(str::to_owned)
+        }
+        _ if phase == Phase::Final && repeats::has_failed(poll) => {
+            ["通过的其他事项已经生效", "The other decisions are final"].map(str::to_owned)
         }
         Some(day) if expected_start.is_some() => {
             fill_day(["公告贴晚了，预计{}开始投票", "The notice was late; the voting is expected on {}"], day, today)

@@ -86,7 +86,8 @@ fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
         Phase::Closed => Some(road::date_count(poll_words::FINISH_COUNT.build(), poll)?),
         Phase::Counted => road::find_publishing_task(poll, facts.duties).filter(|_| objections.is_none()),
         Phase::Published | Phase::Final => {
-            road::find_filing_task(poll, facts.duties, facts.today).map(|task| Task { tickable_duty: None, ..task })
+            let task = road::find_filing_task(poll, facts.duties, facts.today).map(|task| Task { tickable_duty: None, ..task });
+            task.or_else(|| counts.unanswered_filings.contains(id).then(|| poll_words::REVIEW_FILING.build()))
         }
         _ => None,
     };

@@ -8,6 +8,7 @@ use crate::flows::Result;
 use crate::flows::accounts::communities;
 use crate::flows::accounts::roles::Role;
 use crate::flows::voting::notices::{CommunityAccess, Context, Poll, page};
+use crate::flows::voting::repeat::{self, Repeat};
 use crate::flows::voting::{counting, nominations, polls};
 use crate::store::accounts::membership;
 use crate::store::voting::poll_step::StepAction;
@@ -37,6 +38,9 @@ pub(super) fn collect_prefill(ctx: &mut Context<'_>, access: &CommunityAccess, p
         Kind::Meeting => {
             if let Some(first_round) = &poll.follows {
                 prefill.first_round = poll::by_id(ctx.conn, first_round)?.map(|row| row.title).unwrap_or_default();
+            } else if let Some(last) = &poll.origin.previous_poll_id {
+                let last = polls::load(ctx, access, last)?;
+                prefill.repeated = (repeat::find_repeat(ctx, &last)? == Repeat::Begun(id.clone())).then_some(last.row.title);
             }
         }
         Kind::Counting => {
@@ -78,7 +82,10 @@ fn item_decisions(certificate: &Value) -> Vec<(String, Vec<String>)> {
     let items = certificate.get("items").and_then(Value::as_array).into_iter().flatten();
     let parse_decision = |item: &Value| {
         let sentences = item.get("sentences").and_then(Value::as_array).into_iter().flatten();
-        (text(item, "title"), sentences.map(|sentence| text(sentence, "zh")).collect())
+        let sentences = sentences.filter_map(|sentence| sentence.get("zh")?.as_str());
+        let (comparison, own): (Vec<&str>, Vec<&str>) = sentences.partition(|sentence| sentence.starts_with("对照"));
+        let comparison = comparison.into_iter().map(str::to_owned);
+        (text(item, "title"), notice::reword_for_paper(own).into_iter().chain(comparison).collect())
     };
     items.map(parse_decision).collect()
 }

@@ -1455,7 +1455,7 @@ export interface paths {
          *     withdrawn. The community's roll is published again, and all periods restart. Only the chair may do this.
          *
          *     After a published result, the draft has only the undecided questions, always a title of its own, and the arrangements that any
-         *     next vote takes over. The road's `can_repeat` says whether there are such questions.
+         *     next vote takes over. The road's `can_repeat` says whether there are such questions, and no later poll asks them.
          */
         post: operations["polls_begin_again"];
         delete?: never;
@@ -11462,7 +11462,7 @@ export interface components {
             id: string;
             /**
              * Format: date
-             * @description The day on which the member left, if that came before the meeting but was posted after it. Only until the minutes are entered.
+             * @description The day on which the member left, if that came before the meeting but was posted after it.
              */
             left_on?: string;
             name: string;

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::accounts::offices::{read_first_row, supervise};
 use crate::stories;
-use crate::support::server::Server;
+use crate::support::server::{PASSWORD, Server};
 use crate::upkeep::tasks::{find_task, read_list};
 use crate::voting::casting::world::Open;
 use crate::voting::opening::{Announced, DAY};
@@ -46,8 +46,12 @@ fn a_filing_that_was_handed_in_on_time_is_never_late(server: &Server) {
     poll.wait(server, 40 * DAY);
     let read = || list_filing_tasks(&read_list(&poll.chair, &poll.community));
     assert_eq!(read(), ["record_answer optional"]);
-    assert_eq!(list_filing_tasks(&read_first_row(server, &supervise(server, &poll.community))), [""; 0]);
+    // It is the office's turn, and both of its screens say so.
+    let office = supervise(server, &poll.community);
+    assert_eq!(list_filing_tasks(&read_first_row(server, &office)), ["record_answer soon"]);
+    assert_eq!(list_filing_tasks(&read_list(&server.signs_in(&office.1, PASSWORD), &poll.community)), ["record_answer soon"]);
     record(server, &poll, "returned");
+    assert_eq!(list_filing_tasks(&read_first_row(server, &office)), [""; 0]);
     assert_eq!(read(), ["correct_filing soon"]);
     record(server, &poll, "accepted");
     assert_eq!(read(), ["record_filing soon"]);

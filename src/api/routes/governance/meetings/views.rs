@@ -98,7 +98,7 @@ struct MeetingMember {
     office: String,
     /// Whether the member attended. `false` until the minutes are entered.
     present: bool,
-    /// The day on which the member left, if that came before the meeting but was posted after it. Only until the minutes are entered.
+    /// The day on which the member left, if that came before the meeting but was posted after it.
     #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
     left_on: Option<String>,
 }
@@ -238,16 +238,10 @@ pub(super) fn respond_with_meeting(
     meeting: &Meeting,
 ) -> Result<Reply, Failure> {
     let LawAndDate { today, law } = meetings::load_law_and_date(ctx, access)?;
-    let mut leavers = Vec::new();
+    let term = committee::load_term(ctx, access.community(), &meeting.row.term_id)?.term;
     let minutes = match &meeting.minutes {
         Some(minutes) => minutes.clone(),
         None => {
-            let term = committee::load_term(ctx, access.community(), &meeting.row.term_id)?.term;
-            leavers.extend(
-                term.members
-                    .iter()
-                    .filter_map(|member| Some((member.id.clone(), member.left_on.filter(|day| *day <= meeting.day)?))),
-            );
             let (members, seats) = (meetings::list_members(&term, meeting.day), usize::from(term.seats));
             Minutes {
                 seats,
@@ -264,7 +258,7 @@ pub(super) fn respond_with_meeting(
         name: member.name.clone(),
         office: member.office.clone(),
         present: member.is_present,
-        left_on: leavers.iter().find(|(id, _)| *id == member.id).map(|(_, day)| day.to_string()),
+        left_on: meeting.find_departure(&term, member).map(|day| day.to_string()),
     };
     let to_resolution = |resolution: &Resolution| MeetingResolution {
         text: resolution.text.clone(),
@@ -295,7 +289,9 @@ pub(super) fn respond_with_meeting(
         deadlines: list_deadlines(law, meeting),
         next_notice: match meeting.row.state {
             MeetingState::Draft => Some(words::announce(meeting.day, &meeting.plan)),
-            MeetingState::Held => Some(words::report(meeting.day, &meeting.plan, &minutes)),
+            MeetingState::Held => {
+                Some(words::report(meeting.day, &meeting.plan, &minutes, |member| meeting.find_departure(&term, member)))
+            }
             MeetingState::Called | MeetingState::Posted | MeetingState::Cancelled => None,
         },
         demanded_on: meeting.plan.demanded_on.map(|day| day.to_string()),

@@ -25,6 +25,7 @@ const { community, meeting, refresh } = defineProps<{
 }>();
 const path = { community, meeting: meeting.id };
 const meetingApiPath = `/api/v1/communities/${community}/meetings/${meeting.id}`;
+const hasLeft = (member: Meeting['members'][number]): boolean => member.left_on !== undefined;
 const listNames = (predicate: (member: Meeting['members'][number]) => boolean): string =>
   meeting.members
     .filter(predicate)
@@ -66,7 +67,8 @@ const removeScan = (file: string): Promise<void> =>
     <h2>{{ say(T.minutes) }}</h2>
     <p>
       {{ say(T.attendedLabel) }}{{ say(COLON) }}{{ listNames(({ present }) => present) }}<br />
-      {{ say(T.absentLabel) }}{{ say(COLON) }}{{ listNames(({ present }) => !present) }}
+      {{ say(T.absentLabel) }}{{ say(COLON) }}{{ listNames(({ present, left_on: leftOn }) => !present && !leftOn) }}
+      <template v-if="meeting.members.some(hasLeft)"><br />{{ say(T.leaversLabel) }}{{ say(COLON) }}{{ listNames(hasLeft) }}</template>
       <template v-if="meeting.guests"><br />{{ say(T.guestList) }}{{ say(COLON) }}{{ meeting.guests }}</template>
     </p>
     <p v-if="meeting.discussion" class="text">{{ say(T.discussion) }}{{ say(COLON) }}<span lang="zh-CN">{{ meeting.discussion }}</span></p>

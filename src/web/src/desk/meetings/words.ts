@@ -133,6 +133,7 @@ export const T = {
   saveMinutes: said('保存会议记录', 'Save the minutes'),
   noVotes: said('这次会议没有表决。', 'Nothing was put to a vote.'),
   attendedLabel: said('出席', 'Present'),
+  leaversLabel: said('已经离任，但开会以前还没有登记，仍算在全体委员里', 'Had left, but still count because that was recorded after the meeting'),
   absentLabel: said('缺席', 'Absent'),
   guestList: said('列席', 'Guests'),
   nobody: said('无', 'nobody'),

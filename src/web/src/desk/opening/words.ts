@@ -67,7 +67,7 @@ export const T = {
     'This is finished after the meeting is announced. Name the trustees now: they need time.',
   ),
   fewTellers: said(
-    '收纸质选票还要两位计票人。光有账号不够，每次表决都要由组长指定。',
+    '收纸质选票还要两位计票人。光有账号不够，要由组长选进这次表决。',
     'Paper ballots also need two tellers. An account is not enough: the chair names them for each poll.',
   ),
   toTellers: said('去选计票人', 'Choose the tellers'),

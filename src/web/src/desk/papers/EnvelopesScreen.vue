@@ -71,6 +71,7 @@ function record(): void {
       <p v-else-if="papers.balance.issued === 0" class="panel">
         {{ say(T.nonePrinted) }} <RouterLink :to="linkTo('papers', community, poll)">{{ say(T.print) }}</RouterLink>
       </p>
+      <p v-if="boxes.value?.takes_entries && confirmed.length === 0"><b>{{ say(SEALS.unconfirmed) }}</b></p>
       <p v-if="own.state === 'open'"
         >{{ say(papers.balance.issued > 0 && boxes.value?.emptied_afterwards === false ? T.recordBefore : SEALS.sealBefore)
         }}<strong>{{ say(deadline(closeOf(own) ?? '')) }}</strong></p

@@ -65,7 +65,7 @@ export const T = {
   print: said('印发纸质选票', 'Print paper ballots'),
   printWhen: said('从通知单做好到投票截止，可以印发纸质选票。', 'Paper ballots can be printed from when the slips are made until the voting ends.'),
   printHow: said(
-    '按单元印，每户一张；再点一次，印出的还是原来的编号。交给业主时，要在“收票台”选“交给业主的票”登记，否则收不回来；交票和收票不能是同一个人。只给一户的，到“名册”里点那一户。',
+    '按单元印，每户一张；再点一次，印出的还是原来的编号。交给业主时，要在“收票台”选“交给业主的票”登记，否则收不回来；把票交给业主的人，不能再收回这张票。只给一户的，到“名册”里点那一户。',
     'By stair, one for each voter; printing again gives the same serials. Record each hand-over at the envelope desk, or the paper cannot be taken in; whoever hands it over cannot take it in. For a single voter, open their flat in the roll.',
   ),
   spare: said('加 20 张备用票', 'Add 20 spare papers'),
@@ -199,7 +199,7 @@ export const SEALS = {
     '票箱里的信封，截止后 48 小时内还能登记。截止以前，要登记完发出的票，并由两人给票箱贴封条、写时间。截止：',
     'Envelopes in boxes can be recorded within 48 hours after the end. Two of you seal each box and write down the time, and every hand-over is recorded, by: ',
   ),
-  heading: said('票箱里的信封', 'Envelopes in the boxes'),
+  heading: said('票箱里的信封：先确认封箱', 'Envelopes in the boxes: confirm the seal first'),
   how: said(
     '先请见证人看封条，拍照，记下开箱的时间。两位计票人再当着见证人取出信封，数一数，不要拆。一人填写，另一人用自己的账号确认，然后在下面逐个扫码。显示“登记过了”的不用管。',
     'First show the seals to the witnesses, take photos and note the time. Then two tellers take the envelopes out before them and count them unopened. One fills this in, the other confirms it under their own account; then scan them below. Those that were recorded before need nothing.',
@@ -218,9 +218,10 @@ export const SEALS = {
   look: said('另一位已经填了，看一看', 'The other has filled it in: look'),
   from: said('从哪个票箱取出的', 'Taken from the box'),
   first: said(
-    '先登记票箱里的信封，再登记开箱。按时投进票箱的信封，登记了才能计入。空的票箱不用登记。',
+    '打开票箱以后，先登记里面的信封，再填这份开箱记录。按时投进票箱的信封，登记了才能计入。空的票箱不用登记。',
     'Record the envelopes in the boxes before you record the opening. Those that came in time count only once they are recorded. An empty box needs no entry.',
   ),
+  unconfirmed: said('请先填好上面的票箱，由两人确认，再扫里面的信封。', 'First fill in the box above and have it confirmed; then scan its envelopes.'),
   rest: said(
     '票箱里的信封都扫过了，就在下面登记开箱。还有没扫的，请先去登记。',
     'Once every envelope in the boxes is scanned, record the opening below. Record any others first.',

@@ -95,7 +95,10 @@ export const T = {
   chairNames: said('由组长指定。', 'The chair names them.'),
   otherRoles: said('其他身份…', 'Other roles…'),
   servingRule: said('没有指定的人，这次不能做什么？', 'What can those who are not named not do?'),
-  servingHint: said('每次表决都要单独指定，光有账号不够。', 'They are named for each vote; an account is not enough.'),
+  servingHint: said(
+    '光有账号不够，要在这里选进这次表决。上一次表决的人可能已经带过来，请核对。',
+    'An account is not enough: choose them for this vote here. Those of the last vote may have been taken over, so check them.',
+  ),
   nobodyJoined: said('还没有人加入', 'Nobody has joined yet'),
   missingRoles: said('还没有人担任', 'Nobody is yet'),
   allRoles: said('办表决要用的身份都有人了。', 'Each role that a vote needs is filled.'),

@@ -54,9 +54,11 @@ function callAssembly(petition: Petition): void {
           {{ say(day(petition.opened_at)) }} {{ say(T.openedOn)
           }}<template v-if="petition.handed_in_at"> · {{ say(day(petition.handed_in_at)) }} {{ say(T.handedIn) }}</template>
         </p>
-        <template v-if="!may_read_names && isInGroup(place.community.value)">
-          <RouterLink v-if="findPoll(petition)" class="button" :to="linkTo('', community, findPoll(petition))">{{ say(T.toPoll) }}</RouterLink>
-          <RouterLink v-else-if="petition.cancelled_poll" class="button" :class="{ main: index === 0 }" :to="linkTo('', community, petition.cancelled_poll)">{{
+        <RouterLink v-if="findPoll(petition)" class="button" :to="linkTo(may_read_names ? 'items' : '', community, findPoll(petition))">{{
+          say(may_read_names ? T.toQuestions : T.toPoll)
+        }}</RouterLink>
+        <template v-else-if="!may_read_names && isInGroup(place.community.value)">
+          <RouterLink v-if="petition.cancelled_poll" class="button" :class="{ main: index === 0 }" :to="linkTo('', community, petition.cancelled_poll)">{{
             say(T.toCancelled)
           }}</RouterLink>
           <button v-else-if="petition.kind === 'meeting'" type="button" class="button" :class="{ main: index === 0 }" @click="callAssembly(petition)">{{

@@ -39,6 +39,7 @@ export const T = {
     '面积向下取到整百分比，免得有人推算出谁签了名；街道看到的是准确的数。',
     'The area is rounded down to a whole percent, so that nobody can work out who signed. The office sees the exact figure.',
   ),
+  toQuestions: said('小区已经发起表决，核对它的事项', 'Check the questions of the vote that answers it'),
   toPoll: said('已经新建了表决，看进度', 'See the poll that answers it'),
   extraordinaryAssembly: said('临时会议', 'Extraordinary assembly'),
   toRecall: said('到“业委会”发起罢免表决', 'Begin the recall under “Committee”'),

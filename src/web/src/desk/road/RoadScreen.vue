@@ -55,6 +55,8 @@ const awaitsNotice = computed(() => first.value?.task.kind === 'post_cancellatio
 const blockers = computed(() => {
   const road = asked.value?.road;
   if (!road?.next || hasLapsed.value || (asked.value?.poll.decided_nothing && road.state !== 'counted')) return [];
+  // The new election does not wait for this result to be final.
+  if (first.value?.task.kind === 'elect_again') return [];
   const shown = tasks.value.map(({ task }) => findRemovedBlocker(task, road.state));
   return road.next.blockers.filter(({ code }) => !shown.includes(code));
 });

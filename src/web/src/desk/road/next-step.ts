@@ -124,7 +124,6 @@ function addToTask({ kind, poll, days_left: daysLeft }: Task, roles: readonly Ro
       return { lines: [NEXT.emptyBoxesHow], ways: [{ name: NEXT.toOpening, path: 'count' }] };
     case 'finish_count':
       return { lines: poll === service.tourPoll ? [NEXT.demoCounts] : [], ways: [] };
-    case 'elect_again':
     case 'post_result':
     case 'make_final':
       return { lines: [], ways: [TO_RESULT] };

@@ -23,7 +23,7 @@ export const T = {
   twoThirds: said('三分之二', '2/3'),
   count: said('计票到哪一步了', 'Progress of the count'),
   papers: said('清点、封存纸质选票', 'Count and seal paper ballots'),
-  noPapersLeft: said('不用再办', 'nothing left'),
+  noPapersLeft: said('已办完', 'done'),
   signatures: said('计票受托人签名', 'Trustees sign'),
   shares: said('计票受托人开票', 'Trustees decrypt the totals'),
   items: said('这次表决的事项', 'What will be voted on'),

@@ -21,6 +21,8 @@ watch(
 const standing = (count: number): string => say(said(`${count} 位候选人`, `Candidates: ${count}`));
 const RESUMES = said('看简历', 'Résumés');
 const ANNEXES = said('看附件', 'See the annexes');
+/** The files open only with the announcement. */
+const ANNEX_LIST = said('看附件目录', 'See the list of annexes');
 const annexes = computed(() => [poll, ...poll.items].flatMap((own) => ('annexes' in own ? (own.annexes ?? []) : [])));
 const ITEMS = said('这次要表决', 'To be decided');
 </script>
@@ -40,6 +42,6 @@ const ITEMS = said('这次要表决', 'To be decided');
         >
       </li>
     </ol>
-    <a v-if="annexes.length > 0" class="button" :href="linkTo('items')">{{ say(ANNEXES) }}</a>
+    <a v-if="annexes.length > 0" class="button" :href="linkTo('items')">{{ say(poll.meeting ? ANNEXES : ANNEX_LIST) }}</a>
   </section>
 </template>

@@ -49,8 +49,8 @@ export const W = {
   stays: said('公告以后退出的，名字仍在选票上，公告栏会说明。', 'Whoever withdraws after the announcement stays on the ballot by name; the notice board says so.'),
   edit: said('修改报名表', 'Change the form'),
   carriedOver: said(
-    '这次表决已经不再投票，这份报名不能再改。如果重新选举，它可能会带过去，换一个新的编号；要修改或退出，请等新的表决开始报名，再到“我家”里打开它。',
-    'This vote is over, and the nomination can no longer be changed. If there is a new election, that may take it over under a new number: once its nominations open, change or withdraw it under “My home”.',
+    '这次表决已经不再投票，这份报名不能再改。重新选举的，它可能已经带过去，换了新的编号，不用重报；在新的报名期间，到“我家”里可以查看、修改或退出。',
+    'This vote is over, and the nomination can no longer be changed. If there is a new election, that may have taken it over under a new number: while its nominations are open, see, change or withdraw it under “My home”.',
   ),
   notYetOpen: said('这份报名是从上一次带过来的。报名开始以后，可以在这里修改或退出。', 'It was taken over from the last vote. Once nominations open, you can change or withdraw it here.'),
   editNote: said('修改以后要重新审查；已经公示的，要重新公示满期。', 'A changed form is reviewed again; one that was published hangs out anew for its whole time.'),

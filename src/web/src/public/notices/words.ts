@@ -22,7 +22,7 @@ export const W = {
   notSame: said('公告校验码与内容不符！请不要相信这份公告，并告诉居委会', 'It does not fit the text. Do not rely on this notice, and tell the residents\' committee'),
 } satisfies Record<string, Said>;
 
-export const endsLater = ({ zh, en }: Said): Said => said(`公告贴晚了，公示期顺延到${zh}。`, `It was hung late, so its period lasts until ${en}.`);
+export const endsLater = ({ zh, en }: Said): Said => said(`公示期按贴出的日子算，顺延到${zh}。`, `Its period follows the day of hanging, and lasts until ${en}.`);
 
 export function describeDelay(expectedDay: string | undefined): Said {
   if (!expectedDay) return said('投票不按公告上的时间开始，开始时间待定。', 'The voting does not begin as this notice says; its start is not fixed.');

@@ -15,10 +15,13 @@ const { sentences, isSame } = defineProps<{
 }>();
 const isCompared = ({ zh }: Said): boolean => /^对照/.test(zh);
 const own = computed(() => sentences.filter((sentence) => !isCompared(sentence)));
+/** The signed words call those with both majorities elected, also where no committee came about. */
+const hasFailed = computed(() => own.value.some(({ zh }) => /未能产生/.test(zh)));
 const compared = computed(() => sentences.filter(isCompared));
 </script>
 
 <template>
+  <p v-if="hasFailed">{{ say(W.signedWords) }}</p>
   <ul class="sentences">
     <li v-for="(sentence, index) in own" :key="index">{{ say(sentence) }}</li>
   </ul>

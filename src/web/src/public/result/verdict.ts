@@ -10,7 +10,7 @@ export type Tone = 'good' | 'warn';
 export type Outcome =
   | { readonly type: 'matter'; readonly verdict: string }
   | { readonly type: 'choice'; readonly verdict: string; readonly chosen?: string | undefined }
-  | { readonly type: 'committee'; readonly verdict: string; readonly seats: number; readonly elected: number };
+  | { readonly type: 'committee'; readonly verdict: string; readonly seats: number; readonly elected: number; readonly least?: number };
 
 export interface Verdict {
   readonly tone: Tone;
@@ -63,7 +63,7 @@ export function outcomeOf(item: Decided, lot?: Lot): Outcome {
   if (item.type === 'matter') return { type: 'matter', verdict };
   if (item.type === 'choice') return { type: 'choice', verdict, chosen: item.winner?.name };
   const elected = electedOf(item, lot).length;
-  return { type: 'committee', verdict: verdict === 'tied' && elected === item.seats ? 'complete' : verdict, seats: item.seats, elected };
+  return { type: 'committee', verdict: verdict === 'tied' && elected === item.seats ? 'complete' : verdict, seats: item.seats, elected, least: item.least };
 }
 
 /** Of a choice that was decided. */
@@ -86,9 +86,11 @@ const join = (parts: readonly Said[], zh: string, en: string): Said => said(part
 function electionSaid(outcome: Outcome): { done?: Said; open?: Said } {
   if (outcome.type !== 'committee' || outcome.verdict === 'too_few_took_part') return {};
   if (outcome.verdict === 'too_few_elected') {
+    const { least } = outcome;
+    const number = least === undefined ? said('', '') : said(`（${least} 人）`, ` (it takes ${least})`);
     const open = said(
-      '得票过半的候选人不足最低人数，他们也不就任，要重新选举。',
-      'Too few candidates have both majorities, so none takes a seat. It takes a new election.',
+      `得票过半的候选人不足最低人数${number.zh}，他们也不就任，要重新选举。`,
+      `Too few candidates have both majorities${number.en}, so none takes a seat. It takes a new election.`,
     );
     return { done: said('业主委员会未能产生', 'no committee is elected'), open };
   }

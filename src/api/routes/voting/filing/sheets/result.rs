@@ -5,8 +5,10 @@ use std::cmp::Reverse;
 use crate::api::http::list::{Cell, label_cell};
 use crate::api::render::print::poster::{format_percentage, offer_label, verdict_label};
 use crate::api::routes::voting::filing::sheets::{Report, SheetContext};
+use crate::assembly::convener::Convener;
 use crate::assembly::list::table::label_unit;
 use crate::assembly::nomination::{Sex, shown_building};
+use crate::assembly::notice::reword_for_paper;
 use crate::assembly::term::Office;
 use crate::election::language::Text;
 use crate::election::outcome::Subject;
@@ -105,8 +107,10 @@ fn build_item_rows(item: &ItemTotals, answers: Vec<(Cell, &OptionVotes)>, (label
 }
 
 /// Splits an item's sentences in two: those on the result, and those on the alternative rule for blank and invalid ballots.
-pub(super) fn split_sentences(item: &ItemTotals) -> (Vec<&str>, Vec<&str>) {
-    item.sentences.iter().map(|sentence| sentence.zh.as_str()).partition(|sentence| !sentence.starts_with("对照"))
+pub(super) fn split_sentences(item: &ItemTotals) -> (Vec<String>, Vec<&str>) {
+    let sentences = item.sentences.iter().map(|sentence| sentence.zh.as_str());
+    let (own, comparison): (Vec<&str>, _) = sentences.partition(|sentence| !sentence.starts_with("对照"));
+    (reword_for_paper(own), comparison)
 }
 
 /// Returns the result of the draw between tied candidates, and a sentence that describes it. `None` before the draw.
@@ -172,7 +176,7 @@ pub(super) fn build_summary_report(ctx: &mut Context<'_>, source: &SheetContext<
 pub(super) fn build_participants_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
     const COLUMNS: &[&str] = &["序号", "房号", "业主", "面积㎡", "是否参加"];
     let (mut report, turnout) = (Report::new("表决明细表"), figures::read(ctx, source.poll)?.participation);
-    report.add_text(format!("本表不列各户的选择和投票方式。一人有几套房的，合为一行。\n{SECRECY_CAVEAT}"));
+    report.add_text(format!("本表不列各户的选择和投票方式。名册认定为同一位业主的几套房，合为一行。\n{SECRECY_CAVEAT}"));
     report.add_text(format!(
         "{} {}；参加 {}。",
         source.entitled_label(),
@@ -218,7 +222,12 @@ pub(super) fn build_adopted_rules(
             }
         }
     }
-    Ok(report.map(|report| report.with_signatures(&["业主委员会主任"])))
+    // Rules can be adopted in a vote that gives the estate no committee.
+    let poll = source.poll;
+    let has_director =
+        (poll.election().is_some() && !poll.has_elected_nobody()) || poll.origin.convener == Convener::OwnersCommittee;
+    let signers: &[&str] = if has_director { &["业主委员会主任"] } else { &["召集单位负责人"] };
+    Ok(report.map(|report| report.with_signatures(signers)))
 }
 
 /// Like `build_adopted_rules`, but falls back to a sheet that says what to submit instead.
@@ -269,7 +278,7 @@ pub(super) fn build_members_report(ctx: &mut Context<'_>, source: &SheetContext<
         }
     }
     // The first two sentences say whether enough owners took part and whether a committee was formed.
-    report.add_text(split_sentences(item).0.into_iter().take(2).chain([lot_sentence.as_str()]).collect::<Vec<_>>().join("\n"));
+    report.add_text(split_sentences(item).0.into_iter().take(2).chain([lot_sentence]).collect::<Vec<_>>().join("\n"));
     report.add_table(
         &["当选", "姓名", "房号", "年龄段", "政治面貌", "职业", "得票人数", "得票面积㎡", "分工", "性别", "联系电话"],
         rows,
