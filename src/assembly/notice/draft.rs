@@ -162,7 +162,10 @@ fn text(kind: Kind, part: Part, (facts, known): (&Facts<'_, Agenda>, &Known), wi
             let ranking = ranking.unwrap_or_default();
             format!("{}{ranking}{}", counting_words_by_number(facts.package), describe_run_off(facts.package, facts.rules))
         }
-        Part::CountingRules if kind == Kind::Result => counting_words_by_number(facts.package),
+        Part::CountingRules if kind == Kind::Result => {
+            let least = election(facts.package).map(|item| describe_least_number(item, facts.rules));
+            counting_words_by_number(facts.package) + &least.unwrap_or_default()
+        }
         Part::CountingRules => describe_counting(Language::Chinese, facts.package),
         Part::EffectOfSilence => silence_words(Language::Chinese, facts.rules.non_response.value).into(),
         Part::Objections => objections(kind, facts, known, window),
@@ -209,7 +212,7 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
         Kind::Meeting => {
             let run_off = introduce_run_off(package, &known.first_round);
             let (title, items) = (&package.title, items(package));
-            let explain = |last: &String| format!("“{last}”没有形成决定的事项，现在重新表决；上次投过票的，也请再投一次。");
+            let explain = |last: &String| format!("下列事项在“{last}”上没有形成决定，现在重新表决；上次投过票的，也请再投一次。");
             let repeat = known.repeated.as_ref().map(explain).unwrap_or_default();
             format!("{run_off}{repeat}召开业主大会“{title}”，采用书面征求意见的形式，表决下列事项。没有公告的事项不表决。\n{items}")
         }

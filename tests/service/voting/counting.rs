@@ -9,6 +9,7 @@ use yepiao::election::json::to_canonical;
 use yepiao::election::log::closing::Closing;
 use yepiao::election::record::{AuditedRecord, Record, RecordStage, ToDecrypt, audit};
 
+use crate::governance::terms::step;
 use crate::stories;
 use crate::support::server::{Answer, Person, Server, program};
 use crate::tool::Tool;
@@ -543,6 +544,15 @@ fn too_few_took_part_and_two_instances_that_slept_count_once(server: &Server) {
     assert_eq!((&again["items"], &again["decided_nothing"]), (&chair.get(path).ok(200)["items"], &Value::Null));
     let road = chair.get(&format!("{path}/road")).ok(200);
     assert_eq!((&road["can_repeat"], &road["repeated_by"]), (&Value::Null, &again["id"]));
+
+    // Its notice tells those who voted that they have to vote again.
+    let new_path = path.replace(&open.poll.poll, again["id"].as_str().unwrap());
+    let read_road = || chair.get(&format!("{new_path}/road")).ok(200);
+    step(chair, &new_path, "publish-roll", &json!({ "roll_version": read_road()["next"]["roll_version"] })).ok(200);
+    let mut voting = read_road()["proposed_voting"].take();
+    voting["override_reason"] = json!("街道同意");
+    step(chair, &new_path, "announce", &voting).ok(200);
+    assert!(begun(chair, &new_path, &json!({ "kind": "meeting" })).1.to_string().contains("上次投过票的，也请再投一次"));
 }
 
 fn who_votes_again_counts_once_and_half_is_no_majority(server: &Server) {

@@ -34,11 +34,12 @@ pub(in crate::api) fn render(frame: &Frame, poll: &Poll, origin: &str) -> Markup
         p { "共 " (all.len()) " 份，和表决事项一同公告，不再更改。" (describe_copies(poll)) }
         @for (number, placed) in (1_u32..).zip(&all) {
             @let digest = placed.annex.sha256.to_string();
+            @let link = format!("{origin}/api/v1/public/polls/{}/annexes/{digest}", poll.row.id);
             div.decided.file {
-                (QrLink { link: format!("{origin}/api/v1/public/polls/{}/annexes/{digest}", poll.row.id), caption: "" }.render())
+                (QrLink { link: link.clone(), caption: "" }.render())
                 div {
-                    h2 { (number) ". " (placed.annex.title) }
-                    p { (describe_place(placed)) "，" (placed.annex.bytes.div_ceil(1024)) " kB。扫左边的二维码打开。" }
+                    h2 { (number) ". " a href=(link) { (placed.annex.title) } }
+                    p { (describe_place(placed)) "，" (placed.annex.bytes.div_ceil(1024)) " kB。扫左边的二维码打开；在手机上看的，点文件名。" }
                     p { "文件校验码 " (shorten_digest(&digest)) }
                 }
             }

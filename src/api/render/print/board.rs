@@ -60,7 +60,7 @@ fn list_remarks(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<Vec<String
         remarks.extend(period.zip(accounts).map(|(period, accounts)| {
             let (from, until) = (spoken(period.from), spoken(period.until));
             format!(
-                "下面是更正以后的数字。更正以前，最初公布的是{from}至{until}的账目：期初余额 {} 元，期末余额 {} 元。",
+                "（这是更正，正确的数字在下面。最初公布的旧数字是：{from}至{until}，期初余额 {} 元，期末余额 {} 元。）",
                 Balance(accounts.opening),
                 Balance(accounts.closing)
             )

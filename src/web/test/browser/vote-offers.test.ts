@@ -269,7 +269,7 @@ describe('the roof of one building', () => {
       await fillFlat(page, { building: '3', room: '1' });
       await page.getByText('不用分摊这笔钱').waitFor({ state: 'detached' });
       await lookUp('3', '');
-      await page.getByText('有楼栋、单元的，请都填上').waitFor();
+      await page.getByText('把楼栋、单元都填上').waitFor();
       await lookUp('3', '2');
       await page.getByText('1,197.95 元').waitFor();
       await shoot(page, 'roof-share');

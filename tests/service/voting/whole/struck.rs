@@ -96,6 +96,7 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
         assert!(chair.get(&format!("{path}/sheets/{sheet}")).text.contains("过半，不就任"), "{sheet}");
     }
     let notice = begun(chair, path, &json!({ "kind": "result" })).1.to_string();
+    assert!(notice.contains("得票过半的不足 5 人"), "{notice}");
     for paper in [notice, chair.get(&format!("{path}/sheets/minutes")).text] {
         assert!(
             paper.contains("得票过半的 4 人")
@@ -131,7 +132,6 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
     take_step("open-nomination", json!({ "override_reason": "街道同意" }));
     let (_, call) = begun(chair, new_path, &json!({ "kind": "call_for_candidates" }));
     assert!(call.to_string().contains("上一次的报名仍然有效"), "{call}");
-    assert!(begun(chair, new_path, &json!({ "kind": "meeting" })).1.to_string().contains("上次投过票的，也请再投一次"));
     assert!(!is_asked() && !read_first_row(server, &office).to_string().contains("elect_again"));
     // To cancel the new poll does not end the matter.
     take_step("cancel", json!({ "reason": "建错了" }));

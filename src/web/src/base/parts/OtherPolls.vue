@@ -20,7 +20,7 @@ const STATES: Readonly<Record<string, Said>> = {
   published: said('结果公示', 'Result'),
 };
 const HEADING = said('本小区还有别的表决', 'Other votes in this estate');
-const APART = said('每次表决各有一张投票通知单，要分别投票。有的只由部分楼栋表决。', 'Each vote has its own slip. Some are only for part of the estate.');
+const APART = said('每次表决各有一张投票通知单，收到几张就分别投几次。', 'Each vote has its own slip: vote with each one that you get.');
 
 // Without an answer the page lacks only this hint.
 const others = ask(async () => {

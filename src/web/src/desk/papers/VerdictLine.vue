@@ -6,11 +6,11 @@ import type { Verdict } from './scans.ts';
 
 const { verdict } = defineProps<{ verdict: (Verdict & { readonly serial: string }) | undefined }>();
 const line = useTemplateRef<HTMLElement>('line');
-// A refusal that lies below the window would lose its envelope.
+// The teller has to see each verdict: one that lies below the window could lose its envelope.
 watch(
   () => verdict,
   (shown) => {
-    if (shown?.good === false) line.value?.scrollIntoView({ block: 'nearest' });
+    if (shown) line.value?.scrollIntoView({ block: 'nearest' });
   },
   { flush: 'post' },
 );

@@ -100,6 +100,6 @@ export const T = {
     'An account is not enough: choose them for this vote here. Those of the last vote may have been taken over, so check them.',
   ),
   nobodyJoined: said('还没有人加入', 'Nobody has joined yet'),
-  missingRoles: said('还没有人担任', 'Nobody is yet'),
+  missingRoles: said('还没有工作台账号的', 'Nobody has an account yet as'),
   allRoles: said('办表决要用的身份都有人了。', 'Each role that a vote needs is filled.'),
 } satisfies Record<string, Said>;

@@ -7,6 +7,7 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import { describeModels } from '../items/models.ts';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
+import { usePlace } from '../work.ts';
 import type { Progress } from './progress.ts';
 import { STEP_ICONS } from './steps.ts';
 import StepDialog from './StepDialog.vue';
@@ -18,6 +19,13 @@ const next = computed(() => progress.road.next);
 const name = computed(() => (next.value && findStepWords(next.value)?.name) ?? T.next);
 const icon = computed(() => STEP_ICONS[next.value?.action ?? '']);
 const isOpen = ref(false);
+const place = usePlace();
+/** Without the day on which the group was formed, the service cannot warn of its limit, so the check must not read as passed. */
+const reminder = computed(() => {
+  const isUnchecked = progress.poll.convener === 'preparatory_group' && place.community.value?.group_until === undefined;
+  const all = [describeModels(progress.poll.items), isUnchecked ? T.groupLimitUnchecked : undefined].flatMap((words) => words ?? []);
+  return all.length > 0 ? { zh: all.map(({ zh }) => zh).join(''), en: all.map(({ en }) => en).join(' ') } : undefined;
+});
 
 function finish(): void {
   isOpen.value = false;
@@ -39,7 +47,7 @@ function finish(): void {
       :next="next"
       :road="progress.road"
       :has-offers="progress.poll.items.some(({ type }) => type === 'choice')"
-      :reminder="next.action === 'announce' ? describeModels(progress.poll.items) : undefined"
+      :reminder="next.action === 'announce' ? reminder : undefined"
       @close="isOpen = false"
       @done="finish"
     />

@@ -120,6 +120,10 @@ export const T = {
   beginAgain: said('用这些内容重新开始', 'Begin again with these contents'),
   repeat: said('用这些内容重新表决', 'Vote again with these contents'),
   repeatOpen: said('没有定下来的，重新表决', 'Vote again on what is undecided'),
+  groupLimitUnchecked: said(
+    '小区设置里没有筹备组成立的日期，是否超过筹备期限请自己核对。',
+    'The estate’s settings lack the day on which the group was formed, so check its time limit yourself.',
+  ),
   electAgain: said('新建一次选举', 'Create the new election'),
   repeatNote: said(
     '没有形成决定的事项可以重新表决：内容会抄到新的表决里，名册、公告都要重新公示满天数。',

@@ -4,7 +4,7 @@ import type { TermEvent } from './term.ts';
 export const T = {
   noCommittee: said('还没有业委会的记录', 'No committee is recorded'),
   noCommitteeHint: said(
-    '在这里选举的，结果生效时会自动建好，不用登记。已经在别处选出的，请把名单登记进来。',
+    '在这里选出了委员的，结果生效时会自动建好，不用登记。已经在别处选出的，请把名单登记进来。',
     'An election held here creates it when the result becomes final. If it was elected elsewhere, enter its members.',
   ),
   enterCommittee: said('登记业委会', 'Enter a committee'),

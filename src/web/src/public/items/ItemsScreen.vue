@@ -49,6 +49,7 @@ const access = computed(() => ({ poll: poll.id, pending: !poll.meeting, erased: 
       <p><span class="tag good">{{ say(seatsSaid(item.seats)) }}</span> <span v-if="item.alternates > 0" class="tag">{{ say(alternatesSaid(item.alternates)) }}</span></p>
       <p>{{ say(item.vote === 'each' ? W.each : upToSeats(item.seats)) }}</p>
       <p class="small soft">{{ say(W.electLaw) }}</p>
+      <p v-if="item.scope === 'whole'" class="small">{{ say(W.tooFew) }}</p>
       <a v-if="poll.candidates" class="button" :href="linkTo('candidates')">{{ say(W.candidates) }}</a>
     </template>
     <template v-else>

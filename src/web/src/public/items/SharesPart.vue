@@ -65,7 +65,10 @@ const T = {
     'No such flat shares the cost. Check how you wrote it; flats outside the extent bear nothing.',
   ),
   outside: said('这个房号不在这次的表决范围里：不用分摊这笔钱，也不用投票。', 'This flat lies outside the extent: it pays nothing of this, and has no vote.'),
-  incomplete: said('没有查到。有楼栋、单元的，请都填上，再查一次。', 'Not found. Fill in both building and stair if the flat has them, and look again.'),
+  incomplete: said(
+    '没有查到。请点上面列出的房号，或者把楼栋、单元都填上，再查一次。',
+    'Not found. Choose a flat that is offered above, or fill in both building and stair, and look again.',
+  ),
   more: said('还有同样房号的，请填上楼栋和单元。', 'More flats have this number: fill in building and stair.'),
 };
 </script>

@@ -7,6 +7,7 @@ export const W = {
     '当选：参加表决的业主中，人数过半数、面积过半数都同意。《民法典》第二百七十八条',
     'Elected is who has more than half of those that take part, by people and by area. Civil Code, article 278',
   ),
+  tooFew: said('过半数的候选人不足委员的最低人数，业主委员会就不能产生，要重新选举。', 'If fewer than a committee’s least number have that majority, the election has to be repeated.'),
   ordinary: said(
     '通过：参加表决的业主中，人数过半数、面积过半数都同意。《民法典》第二百七十八条',
     'Passed if more than half of those that take part agree, by people and by area. Civil Code, article 278',

@@ -43,6 +43,7 @@ const mentionsCode = ({ text }: { text: string }): boolean => /下方的二维�
       <component :is="line.role === 'heading' ? 'h3' : 'p'" v-for="(line, index) in listLines(notice.kind, notice.parts)" :key="index">{{ line.text }}</component>
       <p>{{ findPart(notice.parts, 'signature') }} <RelayedTag :by="notice.relayed_by" /><br />{{ findPart(notice.parts, 'date') }}</p>
     </article>
+    <a class="button" :href="`/api/v1/public/${of}/print`" target="_blank" rel="noopener">{{ say(W.print) }}</a>
     <p v-if="notice.parts.some(mentionsCode)" class="small soft">{{ say(W.printedCode) }}</p>
     <p v-if="notice.corrects"><a :href="linkTo('notices', notice.corrects)">{{ say(W.corrects) }}</a></p>
     <section class="card" aria-labelledby="hung">
@@ -54,6 +55,5 @@ const mentionsCode = ({ text }: { text: string }): boolean => /下方的二维�
     </section>
     <p v-if="same" class="small is-good">✓ {{ say(W.here) }}</p>
     <CodeFold :name="W.digest" :code="notice.digest" />
-    <a class="button" :href="`/api/v1/public/${of}/print`" target="_blank" rel="noopener">{{ say(W.print) }}</a>
   </AskedPart>
 </template>

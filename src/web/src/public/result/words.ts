@@ -4,6 +4,7 @@ import { area, count } from '../../base/figures.ts';
 import type { Standing } from './ranking.ts';
 
 export const W = {
+  signedWords: said('下面是签了名的原文，其中的“当选”只指得票过半，这几位不就任。', 'In these signed words, “elected” only means both majorities: nobody takes a seat.'),
   tookPart: said('参与', 'Turnout:'),
   people: said('人数', 'People'),
   area: said('面积', 'Area'),
@@ -53,7 +54,6 @@ export const W = {
 
 export const STANDINGS: Readonly<Record<Standing, Said>> = {
   elected: said('当选', 'elected'),
-  signedWords: said('下面是签了名的原文，其中的“当选”只指得票过半，这几位不就任。', 'In these signed words, “elected” only means both majorities: nobody takes a seat.'),
   unseated: said('过半，不就任', 'a majority, no seat'),
   drawn: said('抽签当选', 'elected by lot'),
   alternate: said('候补', 'alternate'),

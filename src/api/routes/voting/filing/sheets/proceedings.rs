@@ -44,7 +44,7 @@ pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<
         let actual = late_start.map(|at| format!("，实际于 {} 开始", source.format_time(at))).unwrap_or_default();
         let [opens, ends] = [meeting.opens, ends].map(|at| source.format_time(at));
         report.add_text(format!(
-            "会议公告写明 {opens} 开始投票{actual}；投票到 {ends} 为止。下表是各步在网上办理的时间；公示期从公告贴好算起。"
+            "会议公告写明 {opens} 开始投票{actual}；投票到 {ends} 为止。下表是各步在网上办理的时间；公示期按公告贴好的日子算。"
         ));
     }
     let steps = polls::list_steps(ctx, poll, -1, i64::MAX)?;
