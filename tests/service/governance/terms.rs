@@ -102,7 +102,7 @@ impl<'s> Estate<'s> {
     }
 }
 
-pub(super) fn step(chair: &Person<'_>, poll: &str, step: &str, body: &Value) -> Answer {
+pub(crate) fn step(chair: &Person<'_>, poll: &str, step: &str, body: &Value) -> Answer {
     chair.request("POST", &format!("{poll}/{step}")).header("If-Match", &chair.get(poll).etag()).json(body).send()
 }
 

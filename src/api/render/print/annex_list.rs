@@ -38,7 +38,7 @@ pub(in crate::api) fn render(frame: &Frame, poll: &Poll, origin: &str) -> Markup
             div.decided.file {
                 (QrLink { link: link.clone(), caption: "" }.render())
                 div {
-                    h2 { (number) ". " a href=(link) { (placed.annex.title) } }
+                    h2 { a href=(link) { (number) ". " (placed.annex.title) } }
                     p { (describe_place(placed)) "，" (placed.annex.bytes.div_ceil(1024)) " kB。扫左边的二维码打开；在手机上看的，点文件名。" }
                     p { "文件校验码 " (shorten_digest(&digest)) }
                 }

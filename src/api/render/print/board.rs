@@ -60,8 +60,10 @@ fn list_remarks(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<Vec<String
         remarks.extend(period.zip(accounts).map(|(period, accounts)| {
             let (from, until) = (spoken(period.from), spoken(period.until));
             format!(
-                "（这是更正，正确的数字在下面。最初公布的旧数字是：{from}至{until}，期初余额 {} 元，期末余额 {} 元。）",
+                "（这是更正，正确的数字在下面。最初公布的旧数字是：{from}至{until}，期初余额 {} 元，收入 {} 元，支出 {} 元，期末余额 {} 元。）",
                 Balance(accounts.opening),
+                Yuan(accounts.income),
+                Yuan(accounts.spent),
                 Balance(accounts.closing)
             )
         }));

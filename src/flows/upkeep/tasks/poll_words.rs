@@ -194,7 +194,7 @@ pub(super) const MAKE_KEYS: Template = Template {
             "每人在自己的电脑上打开链接来做；都做完了，才能开始投票",
             "Each opens a link on their own computer. Until all have finished, the voting cannot begin",
         ],
-        button: ["看还在等谁", "See who is still to act"],
+        button: ["发链接、看进度", "Send links, see progress"],
         screen: Screen::Poll("opening"),
     },
 };

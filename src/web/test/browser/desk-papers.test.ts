@@ -116,7 +116,8 @@ it('the chair names three trustees, sees who is missing, and then names one alon
   expect(await axeViolations(page)).toEqual([]);
 
   await page.getByRole('button', { name: '重新指定' }).click();
-  await page.getByLabel('受托人 1', { exact: true }).fill('赵书记');
+  expect(await page.getByLabel('受托人 3', { exact: true }).inputValue()).toBe('业主代表');
+  for (const [index, name] of ['赵书记', '', ''].entries()) await page.getByLabel(`受托人 ${index + 1}`, { exact: true }).fill(name);
   await presses(page, '指定这些人');
   await page.getByText('把链接发给：赵书记').waitFor();
   // The link outlives a reload. Another tab does not know it, and offers a new one.
@@ -249,7 +250,13 @@ it('the chair sees what is missing and where, and extends the voting', async () 
   ]).toEqual(['投票情况.xlsx', 'PK']);
   // As the task's link does. The dialog proposes an end that can be taken.
   await page.goto(`${page.url()}?extend`);
-  await page.getByRole('dialog').getByRole('button', { name: '延长投票' }).click();
+  await page.reload();
+  await page.getByRole('dialog').getByRole('button', { name: '延长投票' }).click({ trial: true });
+  await page
+    .getByRole('dialog')
+    .locator('input')
+    .fill(new Date(Date.parse(latest) - 86_400_000).toISOString().slice(0, 10));
+  await presses(page, '延长投票');
   await page.getByText('已经延长。').waitFor();
   // The rules allow one extension.
   await page.getByRole('button', { name: '延长投票' }).first().waitFor({ state: 'detached' });

@@ -97,8 +97,9 @@ itOn('SQLite', 'a meeting is called, held, signed and posted, and its duties com
   await inspect(page, 'meeting-posted');
 
   await page.goto(`${program.url}/desk#/c/${estate.community}/meetings`);
-  await page.getByText('2 人缺席达到一半').click();
-  await page.getByRole('row', { name: '周五 缺席达到一半 1 1' }).waitFor();
+  // One missed meeting is counted, and not yet warned of.
+  await page.getByText('最近一年的出席').click();
+  await page.getByRole('row', { name: '周五 1 1' }).waitFor();
   await inspect(page, 'meetings');
   await follow(/^今天/);
   await page.getByText('补选委员').first().waitFor();

@@ -34,9 +34,13 @@ function describeState({ number, content, corrected_by: correction }: BoardEntry
   if (correction) return T.entryIsCorrected(number);
   return content ? T.entryIsPublic(number) : T.entryIsDown(number);
 }
-function writePost({ content, kind, posted_at: postedAt, corrected_by: correction }: BoardEntry): Post | undefined {
+function writePost({ content, kind, posted_at: postedAt, corrects, corrected_by: correction }: BoardEntry): Post | undefined {
   if (!content || correction) return undefined;
-  return { title: content.title, lines: [`${KINDS[kind].zh} · ${day(postedAt).zh}`], path: `/e/${community}#/board/${id}` };
+  return {
+    title: (corrects ? T.correctionPrefix.zh : '') + content.title,
+    lines: [`${KINDS[kind].zh} · ${day(postedAt).zh}`],
+    path: `/e/${community}#/board/${id}`,
+  };
 }
 const readEntry = (entry: string) => read(api.GET('/api/v1/communities/{community}/board/{entry}', { params: { path: { community, entry } } }));
 const entryQuery = ask(async () => {

@@ -131,6 +131,7 @@ export const T = {
   entryIsCorrected: (number: number): Said => said(`第 ${number} 号公告已被更正`, `No. ${number} was corrected`),
   printNotice: said('打印公告', 'Print the notice'),
   onPage: said('在小区主页上看', 'See it on the estate’s page'),
+  correctionPrefix: said('更正：', 'Correction: '),
   postCorrection: said('发更正', 'Post a correction'),
   toCorrection: said('这份公告已有更正，看更正后的', 'This entry is corrected: see the correction'),
   openingMismatch: ({ zh, en }: Said): Said =>

@@ -29,7 +29,9 @@ const screenQuery = ask(() => Promise.all([readAttendance(community), loadPage(u
 const reuseFirstPage: typeof loadPage = (cursor) => (!cursor && screenQuery.value ? Promise.resolve(screenQuery.value[1]) : loadPage(cursor));
 const attendance = computed(() => screenQuery.value?.[0]);
 const membersWithMeetings = computed(() => attendance.value?.members.filter(({ meetings }) => meetings > 0) ?? []);
-const absenteeCount = computed(() => membersWithMeetings.value.filter((member) => member.reaches_limit).length);
+/** To miss the only meeting is half too, but no reason for a warning. */
+const isAbsentee = ({ reaches_limit: reachesLimit, meetings }: { reaches_limit: boolean; meetings: number }): boolean => reachesLimit && meetings > 1;
+const absenteeCount = computed(() => membersWithMeetings.value.filter(isAbsentee).length);
 const tasks = computed(() => listTasks(place.community.value, ({ area }) => area === 'meeting'));
 
 const verdict = computed(() => {
@@ -78,7 +80,7 @@ const verdict = computed(() => {
         >
         <tbody>
           <tr v-for="member in membersWithMeetings" :key="member.id">
-            <th scope="row">{{ member.name }} <span v-if="member.reaches_limit" class="tag warn">{{ say(T.missedHalf) }}</span></th>
+            <th scope="row">{{ member.name }} <span v-if="isAbsentee(member)" class="tag warn">{{ say(T.missedHalf) }}</span></th>
             <td class="number">{{ member.meetings }}</td>
             <td class="number">{{ member.missed }}</td>
           </tr>

@@ -24,8 +24,8 @@ const VERDICTS: Record<Finding, { tone: string; verdict: Said; advice: Said }> =
     tone: 'good',
     verdict: said('✓ 和纸上的二维码对得上。', '✓ This matches the printed QR code.'),
     advice: said(
-      '这份公告印出来以后没有改过，更早的公告也没有少。纸上的字应当和下面的一样。',
-      'This entry was not changed after the printing, and no earlier one is missing. The paper should read like the text below.',
+      '这份公告印出来以后没有改过，更早的公告也没有少。纸上的正文和数字应当和下面的一样；系统加的说明，写法会有不同。',
+      'This entry was not changed after the printing, and no earlier one is missing. The paper should have the text and figures below; the service’s own remarks are worded differently.',
     ),
   },
   takenDown: {
