@@ -9,7 +9,7 @@ export type EstatePoll = Estate['polls'][number];
 
 /** The states in which owners can still act, or are waiting for the result. */
 const RUNNING_STATES: Readonly<Partial<Record<EstatePoll['state'], Said>>> = {
-  roll_published: said('名册公示，请看看您家的对不对', 'The roll is published: check your flat'),
+  roll_published: said('业主名册已经公布', 'The roll was published'),
   nominating: said('候选人报名', 'Nominations'),
   candidates_published: said('候选人公示', 'Candidates published'),
   announced: said('还没开始', 'Not open yet'),
