@@ -34834,6 +34834,8 @@ components:
       - id
       - title
       - state
+      - stage
+      - stages
       properties:
         decided_nothing:
           type: boolean
@@ -34843,6 +34845,13 @@ components:
           description: The number and floor area of the owners who may vote. Missing until voting starts.
         id:
           type: string
+        stage:
+          type: integer
+          description: How many of its `stages` it has reached, as in the estate's tasks.
+          minimum: 0
+        stages:
+          type: integer
+          minimum: 0
         state:
           type: string
           enum:

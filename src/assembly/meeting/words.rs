@@ -30,7 +30,10 @@ pub(crate) fn call_off(day: Date, plan: &Plan, reason: &str) -> String {
 
 /// Why a member who left on `day` is still counted.
 pub(crate) fn explain_departure(member: &Attendee, day: Date) -> String {
-    format!("{}已于{}离任，但开会以前还没有登记，所以仍算在全体委员里。", member.name, spoken(day))
+    // A departure that is entered afterwards must not overturn a resolution, so it is only pointed out.
+    let warning =
+        if member.is_present { "这里的出席和表决人数把他算在内；不算他，结果可能不同。" } else { "" };
+    format!("{}已于{}离任，但开会以前还没有登记，所以仍算在全体委员里。{warning}", member.name, spoken(day))
 }
 
 /// The notice of what a meeting has resolved. `find_departure` gives the day on which a member had left.

@@ -60,6 +60,8 @@ pub(crate) struct PollOverview {
     pub(crate) id: String,
     pub(crate) title: String,
     pub(crate) phase: Phase,
+    /// How many of its stages it has reached, and how many it has.
+    pub(crate) stages: (usize, usize),
     pub(crate) has_decided_nothing: bool,
     /// `None` until voting starts.
     pub(crate) turnout: Option<Turnout>,
@@ -325,6 +327,7 @@ fn to_poll_overview(poll: &Poll, turnouts: &[TurnoutRow]) -> Result<PollOverview
         id: poll.row.id.clone(),
         title: poll.title_with_extent(),
         phase: poll.phase(),
+        stages: tasks::count_stages(poll),
         has_decided_nothing: poll.has_decided_nothing(),
         turnout,
     })

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { describeStatus, type EstateRow } from '../src/desk/street/status.ts';
 import { createTask } from './estate-task.ts';
 
-const POLL = { id: 'new', title: '选聘物业', state: 'open', entitled: { people: 9, area: 900 } } as const;
+const POLL = { id: 'new', title: '选聘物业', state: 'open', stage: 3, stages: 7, entitled: { people: 9, area: 900 } } as const;
 const ROW: EstateRow = {
   community: 'c1',
   name: '湖光小区',

@@ -350,6 +350,8 @@ fn a_poll_on_a_petition_takes_over_its_duty_and_is_planned_for_its_day(server: &
     assert!(supervised["due"] == due && supervised["hint"]["zh"].as_str().unwrap().contains("《临时会议》"), "{supervised}");
     let overview = read_first_row(server, &supervise(server, &estate.community));
     assert_eq!(find_task(&overview, "answer_petition")["title"], supervised["title"]);
+    let running = read_list(&supervisor, &estate.community)["polls"][0].take();
+    assert_eq!((&overview["poll"]["stage"], &overview["poll"]["stages"]), (&running["stage"], &running["stages"]));
 
     let find_own_task = |estate: &Estate<'_>| {
         let list = read_list(&estate.chair, &estate.community);

@@ -75,6 +75,9 @@ struct OverviewPoll {
     id: String,
     title: String,
     state: Phase,
+    /// How many of its `stages` it has reached, as in the estate's tasks.
+    stage: usize,
+    stages: usize,
     /// Whether the count has left every question undecided.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
@@ -171,9 +174,9 @@ impl From<&Deadline> for OverviewDate {
 }
 
 impl From<PollOverview> for OverviewPoll {
-    fn from(PollOverview { id, title, phase, has_decided_nothing, turnout }: PollOverview) -> Self {
+    fn from(PollOverview { id, title, phase, stages: (stage, stages), has_decided_nothing, turnout }: PollOverview) -> Self {
         let (took_part, entitled) = turnout.map(|turnout| (turnout.took_part.into(), turnout.entitled.into())).unzip();
-        Self { id, title, state: phase, decided_nothing: has_decided_nothing, took_part, entitled }
+        Self { id, title, state: phase, stage, stages, decided_nothing: has_decided_nothing, took_part, entitled }
     }
 }
 

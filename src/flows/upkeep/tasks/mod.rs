@@ -34,6 +34,7 @@ pub(crate) use backlogs::BacklogKind;
 pub(crate) use duty_words::label_duty;
 use jiff::civil::Date;
 pub(crate) use polls::find_filing_deadline;
+pub(in crate::flows) use running::count_stages;
 pub(crate) use running::{RunningList, RunningMeeting, RunningPoll};
 pub(in crate::flows) use summary::{EstateFacts, summarize_tasks};
 pub(crate) use task::{Area, Task, Urgency};
@@ -194,9 +195,9 @@ fn adapt_to_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, task: Task,
 /// What is left for a supervisor once the estate has begun a poll on a petition.
 fn describe_answered_petition(open_duty: &OpenDuty, poll_title: &str) -> Task {
     let hint = [
-        format!("小区已经新建《{poll_title}》；核对它就是联名要求的，投票开始以后再标为已办"),
+        format!("小区已经新建《{poll_title}》；核对它就是联名要求的，投票按期开始的，当天标为已办"),
         format!(
-            "The estate has begun “{poll_title}”. Check that the petition asks for this, and mark it as done once the voting has begun"
+            "The estate has begun “{poll_title}”. Check that the petition asks for this, and mark it as done on the day on which the voting begins"
         ),
     ];
     let title = ["核对小区按联名发起的表决", "Check the vote that the estate has begun on the petition"].map(str::to_owned);

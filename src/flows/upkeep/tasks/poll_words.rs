@@ -148,7 +148,7 @@ pub(super) const ANNOUNCE: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["发布会议公告", "Announce the meeting"],
-        hint: ["召开业主大会：定下全体业主投票的时间", "It calls the assembly: set the days on which the owners vote"],
+        hint: ["定下全体业主投票的时间", "Set the days on which the owners vote"],
         button: ["去发布", "Announce"],
         screen: Screen::Poll(""),
     },

@@ -99,13 +99,19 @@ const fn describe_phase(phase: Phase) -> [Text; 3] {
     }
 }
 
-pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today: Date) -> Result<RunningPoll> {
-    let (poll, phase) = (&counted.poll, counted.poll.phase());
-    let is_stage = |stage: &&Phase| match stage {
+/// How many of its stages a poll has reached, and how many it has.
+pub(in crate::flows) fn count_stages(poll: &Poll) -> (usize, usize) {
+    let stages = STAGES.iter().filter(|stage| match stage {
         Phase::Nominating | Phase::CandidatesPublished => poll.election().is_some(),
         Phase::Filed => !poll.has_decided_nothing(),
         _ => true,
-    };
+    });
+    (stages.clone().filter(|stage| **stage <= poll.phase()).count(), stages.count())
+}
+
+pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today: Date) -> Result<RunningPoll> {
+    let (poll, phase) = (&counted.poll, counted.poll.phase());
+    let (stage, stage_count) = count_stages(poll);
     let expected_start = poll.find_expected_start(ctx.now);
     let day = match poll.course.announced().filter(|_| phase == Phase::Announced) {
         Some(meeting) => expected_start.or(Some(polls::local_day(poll, meeting.opens)?)),
@@ -162,8 +168,8 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
         phase,
         is_first: poll.origin.convener == Convener::PreparatoryGroup,
         petition: poll.origin.petition_id.clone(),
-        stage: STAGES.iter().filter(is_stage).filter(|stage| **stage <= phase).count(),
-        stage_count: STAGES.iter().filter(is_stage).count(),
+        stage,
+        stage_count,
         tag: match phase {
             Phase::Open if day.is_some() => note.clone(),
             _ if has_lapsed => ["过期未投票", "never began"].map(str::to_owned),

@@ -13146,6 +13146,9 @@ export interface components {
             /** @description The number and floor area of the owners who may vote. Missing until voting starts. */
             entitled?: components["schemas"]["Counted"];
             id: string;
+            /** @description How many of its `stages` it has reached, as in the estate's tasks. */
+            stage: number;
+            stages: number;
             /** @enum {string} */
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
             title: string;

@@ -13,7 +13,7 @@ import { hasLapsed } from '../road/lapse.ts';
 import { nameState } from '../words.ts';
 import { choosePlace } from '../work.ts';
 import ChairPhone from './ChairPhone.vue';
-import { describeStatus, STEP_COUNT, STEPS, type EstateRow } from './status.ts';
+import { describeStatus, type EstateRow } from './status.ts';
 import { countFurther, T } from './words.ts';
 
 const { rows } = defineProps<{ rows: readonly EstateRow[]; withStreet: boolean }>();
@@ -57,7 +57,7 @@ const shortTitle = (title: string, estate: string): string => (title.startsWith(
               >
             </td>
             <td class="keep"
-              ><span class="pips" aria-hidden="true"><b v-for="step in STEP_COUNT" :key="step" :class="{ done: step <= STEPS[poll.state] }" /></span>{{
+              ><span class="pips" aria-hidden="true"><b v-for="step in poll.stages" :key="step" :class="{ done: step <= poll.stage }" /></span>{{
                 say(hasLapsed(tasks, poll.id) ? NEVER_BEGAN : nameState(poll))
               }}</td
             >

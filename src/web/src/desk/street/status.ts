@@ -1,6 +1,5 @@
 /** An estate's status in the overview, from the tasks that the service lists for it. */
 import { Check, CircleAlert, Clock, type IconNode } from 'lucide';
-import type { Phase } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
 import { NEVER_BEGAN } from '../../base/lapse.ts';
 import type { RowOf } from '../../base/asked.ts';
@@ -16,23 +15,6 @@ export interface Status {
   /** The task that the status is about; in an estate that is on course, its first. */
   readonly line: TaskLine | undefined;
 }
-
-export const STEP_COUNT = 8;
-/** The step that a poll has reached in each phase, out of `STEP_COUNT`. */
-export const STEPS: Readonly<Record<Phase, number>> = {
-  draft: 0,
-  roll_published: 1,
-  nominating: 2,
-  candidates_published: 3,
-  announced: 4,
-  open: 5,
-  closed: 6,
-  counted: 6,
-  published: 7,
-  final: 8,
-  filed: 8,
-  cancelled: 0,
-};
 
 function hasQuorum({ took_part: part, entitled }: NonNullable<EstateRow['poll']>): boolean {
   return part !== undefined && entitled !== undefined && part.people >= twoThirds(entitled.people) && part.area >= twoThirds(entitled.area);
