@@ -13,7 +13,7 @@ const ROW: EstateRow = {
   chair_invited: false,
   has_petition: false,
   poll: POLL,
-  other_polls: [{ id: 'old', title: '修改规约', state: 'final' }],
+  other_polls: [{ id: 'old', title: '修改规约', state: 'final', stage: 8, stages: 9 }],
   polls: 2,
   objections: 0,
   overdue: [],
