@@ -34,6 +34,10 @@ pub(crate) struct Attendee {
     /// As papers say it: 主任.
     pub(crate) office: String,
     pub(crate) is_present: bool,
+    /// The day on which the member had left, as known when the minutes were entered. They still count, because that was posted
+    /// only after the meeting.
+    #[serde(default, with = "crate::assembly::term::day::optional")]
+    pub(crate) left_on: Option<Date>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -3,10 +3,13 @@ use crate::assembly::duties::find_law;
 
 /// The first `present` members came, and the first `agreed` agreed to the one resolution.
 fn meet(place: &str, (members, seats): (usize, usize), present: usize, agreed: usize) -> Minutes {
-    let attendee =
-        |id: usize| Attendee {
-            id: id.to_string(), name: format!("委员{id}"), office: "委员".into(), is_present: id < present
-        };
+    let attendee = |id: usize| Attendee {
+        id: id.to_string(),
+        name: format!("委员{id}"),
+        office: "委员".into(),
+        is_present: id < present,
+        left_on: None,
+    };
     Minutes {
         seats,
         members: (0..members).map(attendee).collect(),
@@ -82,4 +85,12 @@ fn only_the_meetings_of_ones_own_time_can_be_missed() {
     let absences = ["3", "4", "5", "6"].map(|member| Absence::count(member, &year));
     assert_eq!(absences.map(|absence| (absence.missed, absence.meetings)), [(1, 4), (2, 4), (1, 2), (0, 0)]);
     assert_eq!(absences.map(|absence| absence.reaches(limit)), [false, true, true, false]);
+}
+
+#[test]
+fn a_leaver_who_is_counted_is_pointed_out() {
+    // The third member came, the fourth agreed in writing, and the fifth did neither.
+    let minutes = meet(JILIN, (5, 5), 3, 4);
+    let explain = |index: usize| words::explain_departure(&minutes, &minutes.members[index], jiff::civil::date(2026, 3, 1));
+    assert_eq!([2, 3, 4].map(|index| explain(index).contains("不算他，结果可能不同")), [true, true, false]);
 }

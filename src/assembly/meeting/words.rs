@@ -29,10 +29,15 @@ pub(crate) fn call_off(day: Date, plan: &Plan, reason: &str) -> String {
 }
 
 /// Why a member who left on `day` is still counted.
-pub(crate) fn explain_departure(member: &Attendee, day: Date) -> String {
+pub(crate) fn explain_departure(minutes: &Minutes, member: &Attendee, day: Date) -> String {
     // A departure that is entered afterwards must not overturn a resolution, so it is only pointed out.
-    let warning =
-        if member.is_present { "这里的出席和表决人数把他算在内；不算他，结果可能不同。" } else { "" };
+    let warning = if member.is_present {
+        "这里的出席和表决人数把他算在内；不算他，结果可能不同。"
+    } else if minutes.resolutions.iter().any(|resolution| resolution.agreed.contains(&member.id)) {
+        "这里的同意人数把他算在内；不算他，结果可能不同。"
+    } else {
+        ""
+    };
     format!("{}已于{}离任，但开会以前还没有登记，所以仍算在全体委员里。{warning}", member.name, spoken(day))
 }
 
@@ -44,7 +49,7 @@ pub(crate) fn report(day: Date, plan: &Plan, minutes: &Minutes, find_departure: 
     if minutes.members.iter().any(is_absent) {
         lines.push(format!("缺席：{}。", list_names(minutes, is_absent)));
     }
-    lines.extend(minutes.members.iter().filter_map(|member| Some(explain_departure(member, find_departure(member)?))));
+    lines.extend(minutes.members.iter().filter_map(|member| Some(explain_departure(minutes, member, find_departure(member)?))));
     for (number, resolution) in (1_usize..).zip(&minutes.resolutions) {
         lines.push(format!("{number}. {}", resolution.text));
         lines.push(format!("表决结果：{}", describe_verdict(minutes, resolution)));

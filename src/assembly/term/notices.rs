@@ -1,5 +1,7 @@
 //! The texts that tell the owners of a committee and its changes. Each is a title and one paragraph a line.
 
+use jiff::civil::Date;
+
 use crate::assembly::duties::Law;
 use crate::assembly::notice::draft::spoken;
 use crate::assembly::term::proposal::{Change, Settings};
@@ -42,11 +44,15 @@ fn describe_change(name: &str, event: &Event) -> String {
 }
 
 /// The notice of an event that `term` already includes.
-pub(crate) fn describe_event(term: &Term, law: &Law, name: &str, event: &Event) -> (String, String) {
+pub(crate) fn describe_event(term: &Term, law: &Law, name: &str, event: &Event, today: Date) -> (String, String) {
     let (sitting, seats) = (term.sitting().count(), term.seats);
     let shortage = if term.has_too_few(law) { "在任委员人数不足，需要重新选举业主委员会。" } else { "" };
     let change = describe_change(name, event);
-    let text = format!("{change}。\n业主委员会设委员 {seats} 名，现有 {sitting} 名。{shortage}\n{}", list_members(term));
+    // The notice of a meeting in between names the members as they were.
+    let is_backdated = event.day < today && event.poll.is_none();
+    let meetings = if is_backdated { "公告当天以前的业主委员会会议，仍按原来的委员计算。" } else { "" };
+    let text =
+        format!("{change}。{meetings}\n业主委员会设委员 {seats} 名，现有 {sitting} 名。{shortage}\n{}", list_members(term));
     (format!("业主委员会成员变动公告（{name}）"), text)
 }
 

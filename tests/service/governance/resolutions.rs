@@ -39,6 +39,24 @@ fn a_backdated_departure_makes_no_meeting_quorate(server: &Server) {
     }
 }
 
+fn a_backdated_departure_changes_no_signed_minutes(server: &Server) {
+    let working = Working::new(server, 900);
+    let (director, meeting) = (&working.director, draft(&working, -3));
+    record(director, &meeting, 3, &[3]).ok(200);
+    assert!(scan(director, &meeting).status < 300);
+    let print = || director.get(&format!("{meeting}/minutes")).text;
+    let signed = print();
+    assert_eq!(signed.matches("缺席").count(), 2, "{signed}");
+    let resigned = json!({ "kind": "resigned", "member": working.estate.id("孙七"), "day": day(server, -10) });
+    director.post(&format!("{}/events", working.estate.term), &resigned).ok(201);
+    assert_eq!(print(), signed);
+    let board = format!("{}/board", working.estate.path);
+    let departure = director.get(&board).ok(200)["items"][0]["id"].take();
+    assert!(director.get(&format!("{board}/{}/print", departure.as_str().unwrap())).text.contains("仍按原来的委员计算"));
+    // The meeting's notice is not posted yet, so it can still tell the owners.
+    assert!(director.get(&meeting).ok(200)["next_notice"].as_str().unwrap().contains("孙七已于"));
+}
+
 fn to_move_the_term_or_undo_a_seat_changes_no_past_meeting(server: &Server) {
     let mut working = Working::new(server, 900);
     let community = working.estate.community.clone();
@@ -86,6 +104,7 @@ fn a_matter_of_the_owners_is_posted_as_a_motion(server: &Server) {
 
 stories!(
     a_backdated_departure_makes_no_meeting_quorate,
+    a_backdated_departure_changes_no_signed_minutes,
     to_move_the_term_or_undo_a_seat_changes_no_past_meeting,
     a_matter_of_the_owners_is_posted_as_a_motion
 );

@@ -8,17 +8,11 @@ use crate::api::state::service::Service;
 use crate::assembly::convener::Convener;
 use crate::assembly::meeting::{Attendee, Minutes, words};
 use crate::assembly::notice::draft::spoken;
-use crate::assembly::term::Term;
 use crate::flows::governance::meetings::Meeting;
 use crate::store::accounts::community::Community;
 
-pub(in crate::api) fn render_minutes(
-    service: &Service,
-    estate: &Community,
-    term: &Term,
-    meeting: &Meeting,
-    minutes: &Minutes,
-) -> Document {
+/// Takes nothing from the term, so that a reprint says what the members signed.
+pub(in crate::api) fn render_minutes(service: &Service, estate: &Community, meeting: &Meeting, minutes: &Minutes) -> Document {
     let (mut sheet, plan) = (Report::new("业主委员会会议记录"), &meeting.plan);
     let posted = meeting.called_on.map_or_else(|| "会前没有在小区主页上公告".to_owned(), spoken);
     let guests = if minutes.guests.is_empty() { "无" } else { &minutes.guests };
@@ -30,8 +24,8 @@ pub(in crate::api) fn render_minutes(
     ));
     sheet.add_text(words::describe_attendance(minutes));
     for member in &minutes.members {
-        if let Some(day) = meeting.find_departure(term, member) {
-            sheet.add_text(words::explain_departure(member, day));
+        if let Some(day) = member.left_on {
+            sheet.add_text(words::explain_departure(minutes, member, day));
         }
     }
     sheet.add_heading("一、议程");
@@ -50,7 +44,7 @@ pub(in crate::api) fn render_minutes(
     }
     sheet.add_heading("三、出席委员签字");
     let to_row = |member: &Attendee| {
-        let absence = if meeting.find_departure(term, member).is_some() { "已离任" } else { "缺席" };
+        let absence = if member.left_on.is_some() { "已离任" } else { "缺席" };
         let (attendance, signature) =
             if member.is_present { ("出席", Cell::Empty) } else { (absence, Cell::text("不签字")) };
         vec![Cell::text(&member.name), Cell::text(&member.office), Cell::text(attendance), signature]

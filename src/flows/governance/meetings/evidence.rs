@@ -18,7 +18,7 @@ const MAX_SCAN_BYTES: i64 = 64 << 20;
 /// The minutes as they are hashed. Posted notices name this text, so it must stay the same when [`Minutes`] gets another field.
 /// The salt keeps readers of the notice from testing a guess at who voted how.
 fn write_minutes(ctx: &Context<'_>, meeting: &Meeting, minutes: &Minutes) -> Result<String> {
-    let to_member = |Attendee { id, name, office, is_present }: &Attendee| -> Value {
+    let to_member = |Attendee { id, name, office, is_present, .. }: &Attendee| -> Value {
         json!({ "id": id, "name": name, "office": office, "is_present": is_present })
     };
     let to_resolution = |Resolution { text, agreed, opposed, is_owners_matter }: &Resolution| -> Value {

@@ -79,6 +79,7 @@ pub(crate) fn record_minutes(
     }
     for member in &mut members {
         member.is_present = input.present.contains(&member.id);
+        member.left_on = meeting.find_departure(&term, member);
     }
     if input.resolutions.len() > MAX_AGENDA_ITEMS {
         let messages = [

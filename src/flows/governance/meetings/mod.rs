@@ -145,6 +145,7 @@ pub(crate) fn list_members(term: &Term, day: Date) -> Vec<Attendee> {
             name: member.name.clone(),
             office: member.office.title().to_owned(),
             is_present: false,
+            left_on: None,
         })
         .collect()
 }

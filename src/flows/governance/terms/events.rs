@@ -36,7 +36,7 @@ pub(super) fn apply_event(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, a
     let (law, today) = load_law_and_today(ctx, &stored_term.community)?;
     let name = stored_term.term.find_member(&event.member).map_or("", |member| &member.name);
     let days = if event.kind == EventKind::SteppedIn { &law.alternate_notice_days } else { &law.members_notice_days };
-    let title_and_text = notices::describe_event(&stored_term.term, law, name, event);
+    let title_and_text = notices::describe_event(&stored_term.term, law, name, event, today);
     let notice =
         post_announcement(ctx, &stored_term.community, actor, Announcement { title_and_text, days: days.value, corrects: None })?;
     if let Some(recorded_event) = stored_term.term.events.last_mut() {

@@ -195,3 +195,23 @@ itOn('SQLite', 'a meeting that was not held is moved, whether or not its agenda 
   expect([...planner.complaints, ...clerk.complaints]).toEqual([]);
   await clerk.close();
 });
+
+itOn('SQLite', 'two missed meetings are marked, and a member who had left cannot be ticked', async (program) => {
+  const { chair, community, path } = await Estate.create(program);
+  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({ name, office: index === 0 ? 'director' : 'member' }));
+  const body = { starts_on: '2026-01-01', ends_on: '2030-12-31', seats: 5, members };
+  const term = await chair.ok<{ id: string; members: { id: string; name: string }[] }>('POST', `${path}/terms`, { body });
+  const plan = async (day: string) =>
+    (await chair.ok<{ id: string }>('POST', `${path}/meetings`, { body: { day, time: '19:00', place: '社区活动室', agenda: ['补种草坪'] } })).id;
+  const present = term.members.filter(({ name }) => name !== '周五').map(({ id }) => id);
+  for (const day of ['2026-02-01', '2026-02-10']) await chair.change('PUT', `${path}/meetings/${await plan(day)}/minutes`, { present, resolutions: [] });
+  const leaver = term.members.find(({ name }) => name === '李四')?.id ?? '';
+  await chair.ok('POST', `${path}/terms/${term.id}/events`, { body: { kind: 'resigned', member: leaver, day: '2026-02-20' } });
+
+  const { page, close } = await sitDown(browser, program, chair, `/c/${community}/meetings/${await plan('2026-03-01')}/minutes`);
+  await page.getByText('李四在这次会以前已经离任').waitFor();
+  expect(await page.getByRole('group', { name: '到会的委员' }).locator('label').allInnerTexts()).toEqual(['赵一', '钱二', '孙三', '周五']);
+  await page.goto(`${program.url}/desk#/c/${community}/meetings`);
+  expect(await page.locator('tr', { hasText: '缺席达到一半' }).textContent()).toContain('周五');
+  await close();
+});

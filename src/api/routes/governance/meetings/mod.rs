@@ -274,8 +274,7 @@ fn print_meeting_minutes(call: Call, path: PathParams<MeetingPath>) -> PendingAn
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
         let (estate, meeting) = (communities::get(ctx, &access)?, meetings::load_meeting(ctx, &access, &path.meeting)?);
         let minutes = meeting.minutes.as_ref().ok_or(Error::Refused(Refusal::MeetingState))?;
-        let term = committee::load_term(ctx, access.community(), &meeting.row.term_id)?.term;
-        Ok(reply::page(&render_minutes(&service, &estate, &term, &meeting, minutes).to_html()))
+        Ok(reply::page(&render_minutes(&service, &estate, &meeting, minutes).to_html()))
     })
 }
 

@@ -50,7 +50,9 @@ const { fields, clear } = useDraft(`meeting-minutes/${meeting.id}/${meeting.vers
 
 const leavers = computed(() => meeting.members.filter(({ left_on: leftOn }) => leftOn !== undefined));
 const presentMembers = computed(() => meeting.members.filter(({ id }) => fields.present.includes(id)));
-const voters = computed(() => (meeting.needed.absent_votes ? meeting.members : presentMembers.value));
+/** A leaver stays only while ticked in minutes that were entered before the departure was known. */
+const eligibleMembers = computed(() => meeting.members.filter((member) => !leavers.value.includes(member) || presentMembers.value.includes(member)));
+const voters = computed(() => (meeting.needed.absent_votes ? eligibleMembers.value : presentMembers.value));
 /** Leaves out the votes of members who are no longer ticked as present, unless the place lets absent members vote. */
 const listVoters = ({ answers }: Vote, answer: Answer): string[] => toIds(voters.value).filter((id) => answers[id] === answer);
 const isSuggested = ({ text }: Vote): boolean => suggestsOwnersMatter(meeting.owners_matter_cues, text);
@@ -87,7 +89,7 @@ const save = (): Promise<void> =>
       <p v-if="meeting.needed.absent_votes" class="hint">{{ say(T.absentMayVote) }}<br />{{ say(citeLaw(meeting.needed.absent_votes)) }}</p>
       <p v-else class="hint">{{ say(T.noProxy) }}</p>
       <p v-for="{ id, name } in leavers" :key="id" class="panel warn">{{ say(warnOfLeaver(name)) }}</p>
-      <label v-for="{ id, name } in meeting.members" :key="id" class="choice"
+      <label v-for="{ id, name } in eligibleMembers" :key="id" class="choice"
         ><input v-model="fields.present" type="checkbox" :value="id" /><span>{{ name }}</span></label
       >
       <p>

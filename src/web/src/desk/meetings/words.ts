@@ -252,6 +252,6 @@ export const warnOfShortNotice = (due: Said): Said =>
 
 export const warnOfLeaver = (name: string): Said =>
   said(
-    `${name}在这次会以前已经离任，但会后才登记，所以仍算在全体委员里。他已经不能表决：即使到场，也请写在“列席的人”里，不要勾选。`,
-    `${name} left before this meeting, but that was entered afterwards, so the seat still counts. They can no longer vote: if they came, name them as a guest, and do not tick them.`,
+    `${name}在这次会以前已经离任，但会后才登记，所以仍算在全体委员里。他已经不能表决：即使到场，也只写在“列席的人”里。`,
+    `${name} left before this meeting, but that was entered afterwards, so the seat still counts. They can no longer vote: if they came, name them only as a guest.`,
   );

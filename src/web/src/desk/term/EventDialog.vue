@@ -65,6 +65,7 @@ async function submit(key: Form['key']): Promise<void> {
     <ChoiceField v-model="kind" :label="say(T.cause)" :choices="causes" :hint="(kind === 'recalled' ? outlook.recall : outlook.seat_ends).source" />
     <DayField v-model="day" :label="say(T.day)" :latest="outlook.today" :wrong="wrong['day']" />
     <p v-if="preview" class="panel">{{ preview }}</p>
+    <p v-if="day && day < outlook.today && member.standing === 'sitting'" class="panel warn">{{ say(T.leaveBackdated) }}</p>
     <p v-if="kind === 'sold_flat' && !member.in_doubt" class="hint">{{ say(T.saleHint) }}</p>
     <p v-if="!member.account" class="hint">{{ say(T.leaveUnlinked) }}</p>
     <p v-else-if="member.account === session.me?.id" class="panel warn">{{ say(T.leaveSelf) }}</p>

@@ -70,6 +70,10 @@ export const T = {
   recordDeparture: said('登记离任', 'Departure'),
   cause: said('原因', 'Cause'),
   day: said('从哪天起', 'From which day'),
+  leaveBackdated: said(
+    '从那天到昨天开过的业委会会议，仍把这位委员算在内，公告会写明。少了这一票就通不过的决定，建议下次开会重新表决。',
+    'Meetings from that day until yesterday still count this member, and the notice says so. Vote again on any resolution that needed their vote.',
+  ),
   leaveEffect: said(
     '变动会马上发布到小区主页，不影响今天以前开过的会。别人替组长登记离任的，要等组长本人确认；街道、社区登记以后委员不够数的，也要等组长确认。',
     'The change is posted at once, and counts for meetings from then on. A chair’s departure entered by somebody else, or a supervisor’s entry that leaves too few, waits for the chair.',
