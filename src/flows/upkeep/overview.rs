@@ -19,7 +19,7 @@ use crate::flows::base::column;
 use crate::flows::governance::duties::{self, EstateOverviewData};
 use crate::flows::upkeep::tasks::{self, Area, EstateFacts, Task, Urgency};
 use crate::flows::voting::casting::turnout::Turnout;
-use crate::flows::voting::filing::{self, OfficeEvent};
+use crate::flows::voting::filing::{self, FilingWait};
 use crate::flows::voting::notices;
 use crate::flows::voting::polls::{self, Poll};
 use crate::flows::{Context, Error, Result};
@@ -222,10 +222,10 @@ fn load_poll_counts(ctx: &mut Context<'_>, polls: &[Poll]) -> Result<PollCounts>
     let announced: Vec<&str> =
         polls.iter().filter(|poll| poll.phase() == Phase::Announced).map(|poll| poll.row.id.as_str()).collect();
     let unfiled = polls.iter().filter(|poll| matches!(poll.phase(), Phase::Published | Phase::Final));
-    let mut exchanges = filing::read_exchanges_of(ctx, &unfiled.map(|poll| poll.row.id.as_str()).collect::<Vec<_>>())?;
-    exchanges.retain(|_, own| own.last().is_some_and(|last| last.event == OfficeEvent::HandedIn));
+    let mut filings = filing::load_histories(ctx, &unfiled.map(|poll| poll.row.id.as_str()).collect::<Vec<_>>())?;
+    filings.retain(|_, history| matches!(history.wait, Some(FilingWait::Answer)));
     Ok(PollCounts {
-        unanswered_filings: exchanges.into_keys().collect(),
+        unanswered_filings: filings.into_keys().collect(),
         turnouts: overview::poll_turnouts(ctx.conn, &ids)?,
         objections: overview::count_unanswered_objections(ctx.conn, &ids)?.into_iter().collect(),
         preparations: overview::load_preparations(ctx.conn, &announced)?,

@@ -1,7 +1,7 @@
 //! Scans and photos that belong to a poll, in named folders. Each folder has its own rules for who may view and change it, and
 //! until when.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use serde_json::Value;
 use zeroize::Zeroizing;
@@ -16,6 +16,7 @@ use crate::flows::voting::{filing, mandates, paper};
 use crate::flows::{CommunityAccess, Context, Error, Refusal, Result, Right};
 use crate::store::accounts::{account, audit as audit_rows};
 use crate::store::base::file::File;
+use crate::store::governance::duty;
 
 /// The folder for photos taken when the ballot boxes are opened.
 pub(crate) const BALLOT_BOX_FOLDER: &str = "boxes";
@@ -109,6 +110,19 @@ pub(crate) fn load_uploaders(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashM
 /// Whether a poll's folder contains any files.
 pub(in crate::flows) fn has_files(ctx: &mut Context<'_>, poll: &str, folder: &str) -> Result<bool> {
     Ok(!files::list(ctx, Owner(Kind::Document, &owner_id(poll, folder)))?.is_empty())
+}
+
+/// Those pairs of a poll and its folder that contain a file, with at most one statement.
+pub(in crate::flows) fn list_filled<'f>(
+    ctx: &mut Context<'_>,
+    folders: impl Iterator<Item = (&'f str, &'f str)>,
+) -> Result<HashSet<(&'f str, &'f str)>> {
+    let by_owner: HashMap<String, _> = folders.map(|(poll, folder)| (owner_id(poll, folder), (poll, folder))).collect();
+    if by_owner.is_empty() {
+        return Ok(HashSet::new());
+    }
+    let filled = duty::list_filled_folders(ctx.conn, &by_owner.keys().map(String::as_str).collect::<Vec<_>>())?;
+    Ok(filled.iter().filter_map(|owner| by_owner.get(owner).copied()).collect())
 }
 
 /// Returns a file with its content. The caller must first check that the user may see it, and must log the access.

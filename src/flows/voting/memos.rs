@@ -1,7 +1,5 @@
 //! Stores the staff's notes about a poll. Memos are sealed, because they name people.
 
-use std::collections::HashMap;
-
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -58,14 +56,14 @@ pub(in crate::flows) fn add<T: MemoContent>(
     audit::record_in_community(ctx, access, T::ACTION, &poll.row.id, &[("memo", row.id.into())])
 }
 
-/// What the memos of a kind say, by poll and oldest first, with one statement.
-pub(in crate::flows) fn read_of_polls<T: MemoContent>(ctx: &mut Context<'_>, polls: &[&str]) -> Result<HashMap<String, Vec<T>>> {
-    let mut contents: HashMap<String, Vec<T>> = HashMap::new();
+/// The poll, id and content of these polls' memos of a kind, oldest first, with one statement.
+pub(in crate::flows) fn read_of_polls<T: MemoContent>(ctx: &mut Context<'_>, polls: &[&str]) -> Result<Vec<(String, String, T)>> {
+    let mut memos = Vec::new();
     for row in memo::list_of_polls(ctx.conn, polls, T::KIND)? {
         let content = ctx.vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
-        contents.entry(row.poll_id).or_default().push(content);
+        memos.push((row.poll_id, row.id, content));
     }
-    Ok(contents)
+    Ok(memos)
 }
 
 /// A poll's memos of a kind, oldest first.

@@ -11,8 +11,8 @@ use crate::flows::accounts::committee::StoredTerm;
 use crate::flows::base::column;
 use crate::flows::governance::board::PostedEntry;
 use crate::flows::governance::lists::NamedList;
-use crate::flows::voting::filing;
 use crate::flows::voting::polls::{ItemDecision, read_decisions};
+use crate::flows::voting::{documents, filing};
 use crate::flows::{Context, Result};
 use crate::store::Millis;
 use crate::store::accounts::community::Community;
@@ -131,18 +131,15 @@ pub(super) fn load_polls(ctx: &mut Context<'_>, rows: Vec<PollItemsRow>) -> Resu
     for (id, counted_at, certificate) in duty::list_certificates(ctx.conn, &published)? {
         results.insert(id, PollResult { counted_at, outcomes: read_decisions(&certificate)? });
     }
-    let to_folder = |poll: &str| format!("{poll}/{MEMBERS_FOLDER}");
-    let folders: Vec<String> = published.iter().copied().map(to_folder).collect();
-    let folders: Vec<&str> = folders.iter().map(String::as_str).collect();
-    let filled_folders: HashSet<String> = duty::list_filled_folders(ctx.conn, &folders)?.into_iter().collect();
+    let member_lists = documents::list_filled(ctx, published.iter().map(|poll| (*poll, MEMBERS_FOLDER)))?;
+    let with_member_list: HashSet<String> = member_lists.into_iter().map(|(poll, _)| poll.to_owned()).collect();
     let unfiled = rows.iter().filter(|row| matches!(row.state, Phase::Published | Phase::Final));
-    let exchanges = filing::read_exchanges_of(ctx, &unfiled.map(|row| row.id.as_str()).collect::<Vec<_>>())?;
+    let filings = filing::load_histories(ctx, &unfiled.map(|row| row.id.as_str()).collect::<Vec<_>>())?;
     let mut polls = Vec::new();
     for PollItemsRow { community_id, id, state, public_since, items } in rows {
-        let (result, has_member_list) = (results.remove(&id), filled_folders.contains(&to_folder(&id)));
+        let (result, has_member_list) = (results.remove(&id), with_member_list.contains(&id));
         let (items, is_public) = (column::from_json("polls.items", &items)?, public_since.is_some());
-        let hand_in =
-            result.as_ref().zip(exchanges.get(&id)).and_then(|(result, own)| filing::find_hand_in(own, result.counted_at));
+        let hand_in = result.as_ref().zip(filings.get(&id)).and_then(|(result, history)| history.find_hand_in(result.counted_at));
         let is_handed_in = hand_in.is_some();
         polls.push((community_id, PollFacts { id, phase: state, is_public, items, result, has_member_list, is_handed_in }));
     }

@@ -2,7 +2,7 @@
 
 pub(crate) mod figures;
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use serde::{Deserialize, Serialize};
 
@@ -161,17 +161,41 @@ pub(crate) fn list_office_exchanges(ctx: &mut Context<'_>, poll: &Poll) -> Resul
     memos::list(ctx, poll)
 }
 
-/// The same for many polls, by their ids.
-pub(in crate::flows) fn read_exchanges_of(ctx: &mut Context<'_>, polls: &[&str]) -> Result<HashMap<String, Vec<OfficeExchange>>> {
-    memos::read_of_polls(ctx, polls)
+/// What has passed between a poll's staff and the filing office.
+pub(in crate::flows) struct FilingHistory {
+    exchanges: Vec<OfficeExchange>,
+    /// `None` if the office has only asked for papers, and those are uploaded.
+    pub(in crate::flows) wait: Option<FilingWait>,
 }
 
-/// When the papers first reached the office. That meets the deadline, however long the office takes and whatever it wants
-/// corrected; only after a refusal does it take a new filing. A day before that of the count is ignored.
-pub(in crate::flows) fn find_hand_in(exchanges: &[OfficeExchange], counted_at: Millis) -> Option<Millis> {
-    let standing = exchanges.iter().rev().take_while(|exchange| exchange.event != OfficeEvent::Refused);
-    let received = standing.filter(|exchange| matches!(exchange.event, OfficeEvent::HandedIn | OfficeEvent::Accepted));
-    received.filter(|exchange| !exchange.predates(counted_at)).map(|exchange| exchange.at).min()
+impl FilingHistory {
+    /// When the papers first reached the office. That meets the deadline, however long the office takes and whatever it wants
+    /// corrected; only after a refusal does it take a new filing. A day before that of the count is ignored.
+    pub(in crate::flows) fn find_hand_in(&self, counted_at: Millis) -> Option<Millis> {
+        let standing = self.exchanges.iter().rev().take_while(|exchange| exchange.event != OfficeEvent::Refused);
+        let received = standing.filter(|exchange| matches!(exchange.event, OfficeEvent::HandedIn | OfficeEvent::Accepted));
+        received.filter(|exchange| !exchange.predates(counted_at)).map(|exchange| exchange.at).min()
+    }
+}
+
+/// The histories of those polls that have one, by their ids, with at most two statements.
+pub(in crate::flows) fn load_histories(ctx: &mut Context<'_>, polls: &[&str]) -> Result<HashMap<String, FilingHistory>> {
+    let memos = memos::read_of_polls::<OfficeExchange>(ctx, polls)?;
+    let requests = memos.iter().filter(|(.., exchange)| exchange.event == OfficeEvent::Asked);
+    let uploaded = documents::list_filled(ctx, requests.map(|(poll, id, _)| (poll.as_str(), id.as_str())))?;
+    let uploaded: HashSet<String> = uploaded.into_iter().map(|(_, id)| id.to_owned()).collect();
+    let mut histories = HashMap::new();
+    for (poll, id, exchange) in memos {
+        let history = histories.entry(poll).or_insert(FilingHistory { exchanges: Vec::new(), wait: None });
+        history.wait = match exchange.event {
+            OfficeEvent::HandedIn => Some(FilingWait::Answer),
+            OfficeEvent::Accepted => Some(FilingWait::LastStep),
+            OfficeEvent::Asked if uploaded.contains(&id) => history.wait,
+            OfficeEvent::Asked | OfficeEvent::Returned | OfficeEvent::Refused => Some(FilingWait::Correction),
+        };
+        history.exchanges.push(exchange);
+    }
+    Ok(histories)
 }
 
 /// When a poll's votes were counted, from which its filing is timed.
@@ -190,17 +214,10 @@ pub(in crate::flows) enum FilingWait {
 
 /// When a poll's papers reached the office, and what has to happen next. `None` until they have.
 pub(in crate::flows) fn find_progress(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Millis, FilingWait)>> {
-    let (mut exchanges, mut wait) = (Vec::new(), FilingWait::Answer);
-    for Memo { id, content, .. } in list_office_exchanges(ctx, poll)? {
-        wait = match content.event {
-            OfficeEvent::HandedIn => FilingWait::Answer,
-            OfficeEvent::Accepted => FilingWait::LastStep,
-            OfficeEvent::Asked if documents::has_files(ctx, &poll.row.id, &id)? => wait,
-            OfficeEvent::Asked | OfficeEvent::Returned | OfficeEvent::Refused => FilingWait::Correction,
-        };
-        exchanges.push(content);
-    }
-    Ok(find_counted_at(ctx, poll)?.and_then(|counted_at| find_hand_in(&exchanges, counted_at)).map(|at| (at, wait)))
+    let id = poll.row.id.as_str();
+    let Some(counted_at) = find_counted_at(ctx, poll)? else { return Ok(None) };
+    let history = load_histories(ctx, &[id])?.remove(id);
+    Ok(history.and_then(|history| Some((history.find_hand_in(counted_at)?, history.wait?))))
 }
 
 /// Records an exchange with the filing office. This is also allowed after filing, because the office can revoke a filing. Before

@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use crate::accounts::offices::{read_first_row, supervise};
 use crate::stories;
+use crate::support::pictures::PAPER;
 use crate::support::server::{PASSWORD, Server};
 use crate::upkeep::tasks::{find_task, read_list};
 use crate::voting::casting::world::Open;
@@ -50,6 +51,14 @@ fn a_filing_that_was_handed_in_on_time_is_never_late(server: &Server) {
     let office = supervise(server, &poll.community);
     assert_eq!(list_filing_tasks(&read_first_row(server, &office)), ["record_answer soon"]);
     assert_eq!(list_filing_tasks(&read_list(&server.signs_in(&office.1, PASSWORD), &poll.community)), ["record_answer soon"]);
+    // Once the paper that it has asked for is there, it is its turn again.
+    record(server, &poll, "asked");
+    assert_eq!(list_filing_tasks(&read_first_row(server, &office)), [""; 0]);
+    let request = poll.chair.get(&format!("{}/filing", poll.path)).ok(200)["dealings"][1]["id"].take();
+    let upload = poll.chair.request("POST", &format!("{}/documents/{}", poll.path, request.as_str().unwrap()));
+    upload.raw("application/octet-stream", PAPER.as_bytes()).send().ok(201);
+    assert_eq!(read(), ["record_answer optional"]);
+    assert_eq!(list_filing_tasks(&read_first_row(server, &office)), ["record_answer soon"]);
     record(server, &poll, "returned");
     assert_eq!(list_filing_tasks(&read_first_row(server, &office)), [""; 0]);
     assert_eq!(read(), ["correct_filing soon"]);
