@@ -9,7 +9,7 @@ use jiff::civil::Date;
 
 use super::choice::{describe_run_off, has_choice, introduce_run_off};
 use super::known::{listed, or_gap};
-use super::period::provisional_last_day;
+use super::period::{describe_late_posting, provisional_last_day};
 use super::words::{counting_words_by_number, describe_counting, describe_least_number, ranking_words};
 use super::{Kind, Known, Notice, Part, PartText, Window, silence_words};
 use crate::assembly::course::Course;
@@ -212,8 +212,7 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
         Kind::Meeting => {
             let run_off = introduce_run_off(package, &known.first_round);
             let (title, items) = (&package.title, items(package));
-            let explain = |last: &String| format!("下列事项在“{last}”上没有形成决定，现在重新表决；上次投过票的，也请再投一次。");
-            let repeat = known.repeated.as_ref().map(explain).unwrap_or_default();
+            let repeat = known.explain_repeat(package.items.len());
             format!("{run_off}{repeat}召开业主大会“{title}”，采用书面征求意见的形式，表决下列事项。没有公告的事项不表决。\n{items}")
         }
         Kind::VotingOpens => format!("业主大会“{}”现在开始投票。", package.title),
@@ -255,7 +254,14 @@ fn time(kind: Kind, facts: &Facts<'_, Agenda>, window: Option<Window>) -> String
         ),
         Kind::Roll | Kind::Candidates | Kind::Result => window.map_or_else(
             || format!("公示期：{GAP}。"),
-            |window| format!("公示期：{} 至 {} 24:00。晚贴出的，相应顺延。", spoken(window.from), spoken(window.until)),
+            |window| {
+                format!(
+                    "公示期：{} 至 {} 24:00。{}",
+                    spoken(window.from),
+                    spoken(window.until),
+                    describe_late_posting(kind, facts.rules)
+                )
+            },
         ),
         Kind::Counting => {
             let ends = course.ends().and_then(|at| end(calendar, at)).unwrap_or_else(|| GAP.into());
@@ -302,7 +308,7 @@ fn objections(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known, window: Opti
         (Kind::Meeting, _, Some(opens)) => format!("投票开始（{opens}）"),
         _ => GAP.into(),
     };
-    let later = if matches!(kind, Kind::Roll | Kind::Candidates) { "（晚贴出的，相应顺延）" } else { "" };
+    let later = if matches!(kind, Kind::Roll | Kind::Candidates) { "（晚贴出的，到公示期满）" } else { "" };
     let [name, place, phone] = [&known.name, &known.place, &known.phone].map(|text| or_gap(text));
     let convener = known.convener.name();
     // The public page takes objections only to what a step of the poll has published.

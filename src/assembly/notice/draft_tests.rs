@@ -226,7 +226,7 @@ fn a_publication_hangs_for_its_whole_period() {
     world.act("2026-03-02T10:00:00+08:00", Action::PublishRoll { roll: Digest::of(b"roll"), waiting_rows: 0 });
     let roll = draft(Kind::Roll, &world.facts()).unwrap();
     assert_eq!(roll.names, [Digest::of(b"masked")], "people compare the list that they see");
-    assert_eq!(part(&roll, Part::TimeWindow), "公示期：2026年3月2日 至 2026年3月9日 24:00。晚贴出的，相应顺延。");
-    assert!(part(&roll, Part::Objections).contains("2026年3月9日 24:00 前（晚贴出的，相应顺延）"));
+    assert_eq!(part(&roll, Part::TimeWindow), "公示期：2026年3月2日 至 2026年3月9日 24:00。晚贴出的，贴好以后仍要公示满 7 天。");
+    assert!(part(&roll, Part::Objections).contains("2026年3月9日 24:00 前（晚贴出的，到公示期满）"));
     assert_eq!(period::check(&roll, date(2026, 3, 2), world.rules.rules()), Ok(()));
 }

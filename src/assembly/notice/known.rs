@@ -1,6 +1,7 @@
 //! What the service knows of a poll and a library's caller may not: drafts are filled in with it.
 
 use super::draft::GAP;
+use super::words::is_comparison;
 use crate::assembly::convener::Convener;
 
 /// What the service knows beside the facts. Where it knows nothing, the draft has a gap.
@@ -22,8 +23,8 @@ pub(crate) struct Known {
     pub(crate) group: [Vec<String>; 2],
     /// The title of the first round, if the poll is a run-off.
     pub(crate) first_round: String,
-    /// The title of the poll whose undecided questions this one asks again, if any.
-    pub(crate) repeated: Option<String>,
+    /// The title of the poll whose undecided questions this one asks again, if any, and their numbers in this one.
+    pub(crate) repeated: Option<(String, Vec<usize>)>,
     /// Whether nominations were taken over from an earlier attempt.
     pub(crate) has_copied_nominations: bool,
     /// The tellers of the poll.
@@ -40,12 +41,19 @@ pub(super) const fn or_gap(text: &str) -> &str {
 }
 
 impl Known {
+    /// Says which of the poll's `item_count` items are asked again. Empty if none is.
+    pub(super) fn explain_repeat(&self, item_count: usize) -> String {
+        let Some((last, numbers)) = &self.repeated else { return String::new() };
+        let numbers: Vec<String> = numbers.iter().map(usize::to_string).collect();
+        let items = if numbers.len() == item_count { "事项".to_owned() } else { format!("第 {} 项", numbers.join("、")) };
+        format!("下列{items}在“{last}”上没有形成决定，现在重新表决；上次投过票的，也请再投一次。")
+    }
+
     /// What was decided, in the sentences of the result: the turnout, then a line for each item and each candidate. So that it fits
     /// a page, it leaves out the other reading of blank ballots, the article that the notice cites anyway, and an item's turnout
     /// where it is that of the first.
     pub(super) fn result(&self) -> String {
         let Some(turnout) = self.decided.first().and_then(|(_, sentences)| sentences.first()) else { return GAP.into() };
-        let is_comparison = |sentence: &String| sentence.starts_with("对照");
         let item = |(number, (title, sentences)): (u32, &(String, Vec<String>))| {
             let lines = sentences.iter().filter(|sentence| !is_comparison(sentence) && *sentence != turnout).map(|sentence| {
                 // The sentence of a matter begins with its title.
@@ -58,7 +66,7 @@ impl Known {
         };
         let items: String = (1..).zip(&self.decided).map(item).collect();
         let mut text = format!("{turnout}{items}").replace("（民法典第二百七十八条）", "");
-        if self.decided.iter().flat_map(|(_, sentences)| sentences).any(is_comparison) {
+        if self.decided.iter().flat_map(|(_, sentences)| sentences).any(|sentence| is_comparison(sentence)) {
             text.push_str("（各项空白票、无效票另一种算法的对照，见公开页。）");
         }
         text

@@ -4,7 +4,7 @@ use jiff::civil::Date;
 
 use super::draft::spoken;
 use super::{Kind, Notice};
-use crate::election::rules::{Calendar, CalendarFault, Period, Rules};
+use crate::election::rules::{Calendar, CalendarFault, DayUnit, Period, Rules};
 
 /// A fault of the days in a notice.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -63,6 +63,13 @@ pub fn check(notice: &Notice, posted: Date, rules: &Rules) -> Result<(), PeriodF
         _ if window.until < last_day => Err(PeriodFault::TooShort(last_day)),
         _ => Ok(()),
     }
+}
+
+/// What holds if a notice is hung late. Its end does not simply move by the delay, because the printed one may follow a holiday.
+pub(super) fn describe_late_posting(kind: Kind, rules: &Rules) -> String {
+    let Some(Period { count, unit }) = length(kind, rules) else { return String::new() };
+    let unit = if unit == DayUnit::WorkingDays { "个工作日" } else { "天" };
+    format!("晚贴出的，贴好以后仍要公示满 {count} {unit}。")
 }
 
 fn length(kind: Kind, rules: &Rules) -> Option<Period> {

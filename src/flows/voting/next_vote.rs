@@ -87,7 +87,7 @@ fn propose_convener(ctx: &mut Context<'_>, last: &Poll) -> Result<Convener> {
     }
     // An election whose result is public but not final has no term yet.
     let is_published = matches!(last.phase(), Phase::Published | Phase::Final | Phase::Filed);
-    let has_committee = is_published && last.election().is_some() && !last.has_elected_nobody();
+    let has_committee = is_published && last.has_elected_members();
     Ok(if has_committee { Convener::OwnersCommittee } else { last.origin.convener })
 }
 

@@ -40,6 +40,10 @@ fn is_same_question(one: &AgendaItem, other: &AgendaItem) -> bool {
 
 pub(crate) fn find_repeat(ctx: &mut Context<'_>, poll: &Poll) -> Result<Repeat> {
     let open_items = list_open_items(ctx, poll)?;
+    find_repeat_of_items(ctx, poll, &open_items)
+}
+
+fn find_repeat_of_items(ctx: &mut Context<'_>, poll: &Poll, open_items: &[&AgendaItem]) -> Result<Repeat> {
     if open_items.is_empty() {
         return Ok(Repeat::Impossible);
     }
@@ -51,6 +55,21 @@ pub(crate) fn find_repeat(ctx: &mut Context<'_>, poll: &Poll) -> Result<Repeat> 
         }
     }
     Ok(Repeat::Possible)
+}
+
+/// The numbers, from 1, of those items of `poll` that `last` has left open.
+pub(crate) fn list_repeated_numbers(ctx: &mut Context<'_>, last: &Poll, poll: &Poll) -> Result<Vec<usize>> {
+    let open_items = list_open_items(ctx, last)?;
+    if find_repeat_of_items(ctx, last, &open_items)? != Repeat::Begun(poll.row.id.clone()) {
+        return Ok(Vec::new());
+    }
+    // Any later election settles a failed one, but 换届 does not repeat a by-election.
+    let is_same_scope = poll.election().map(|item| item.scope) == last.election().map(|item| item.scope);
+    let is_repeated = |item: &AgendaItem| {
+        (is_same_scope || !matches!(item, AgendaItem::Committee(_)))
+            && open_items.iter().any(|open_item| is_same_question(item, open_item))
+    };
+    Ok((1..).zip(&poll.items).filter(|(_, item)| is_repeated(item)).map(|(number, _)| number).collect())
 }
 
 /// The id of the poll that asks again, once owners can see it.
@@ -71,10 +90,11 @@ fn to_new_item(item: &AgendaItem) -> NewItem {
 
 /// Creates a draft with the open questions of `last`, its arrangements and its nominations. `None` unless that is [`Repeat::Possible`].
 pub(super) fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll) -> Result<Option<Poll>> {
-    if find_repeat(ctx, last)? != Repeat::Possible {
+    let open_items = list_open_items(ctx, last)?;
+    if find_repeat_of_items(ctx, last, &open_items)? != Repeat::Possible {
         return Ok(None);
     }
-    let items = list_open_items(ctx, last)?.into_iter().map(to_new_item).collect();
+    let items = open_items.into_iter().map(to_new_item).collect();
     let content = PollContent {
         convener: None,
         // Slips and notices of both are in the owners' homes.

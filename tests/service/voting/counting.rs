@@ -545,14 +545,19 @@ fn too_few_took_part_and_two_instances_that_slept_count_once(server: &Server) {
     let road = chair.get(&format!("{path}/road")).ok(200);
     assert_eq!((&road["can_repeat"], &road["repeated_by"]), (&Value::Null, &again["id"]));
 
-    // Its notice tells those who voted that they have to vote again.
+    // Its notice tells those who voted that they have to vote again, and does not call a new question undecided.
     let new_path = path.replace(&open.poll.poll, again["id"].as_str().unwrap());
+    let items = ["是否解聘旧物业", "是否选聘绿园物业"]
+        .map(|title| json!({ "type": "matter", "subject": "property_company", "title": title }));
+    let draft = json!({ "title": again["title"], "items": items });
+    chair.put(&new_path, &chair.get(&new_path).etag(), &draft).ok(200);
     let read_road = || chair.get(&format!("{new_path}/road")).ok(200);
     step(chair, &new_path, "publish-roll", &json!({ "roll_version": read_road()["next"]["roll_version"] })).ok(200);
     let mut voting = read_road()["proposed_voting"].take();
     voting["override_reason"] = json!("街道同意");
     step(chair, &new_path, "announce", &voting).ok(200);
-    assert!(begun(chair, &new_path, &json!({ "kind": "meeting" })).1.to_string().contains("上次投过票的，也请再投一次"));
+    let notice = begun(chair, &new_path, &json!({ "kind": "meeting" })).1.to_string();
+    assert!(notice.contains("下列第 2 项在“") && notice.contains("上次投过票的，也请再投一次"), "{notice}");
 }
 
 fn who_votes_again_counts_once_and_half_is_no_majority(server: &Server) {

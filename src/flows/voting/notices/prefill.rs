@@ -8,8 +8,7 @@ use crate::flows::Result;
 use crate::flows::accounts::communities;
 use crate::flows::accounts::roles::Role;
 use crate::flows::voting::notices::{CommunityAccess, Context, Poll, page};
-use crate::flows::voting::repeat::{self, Repeat};
-use crate::flows::voting::{counting, nominations, polls};
+use crate::flows::voting::{counting, nominations, polls, repeat};
 use crate::store::accounts::membership;
 use crate::store::voting::poll_step::StepAction;
 use crate::store::voting::{poll, poll_staff, poll_step};
@@ -40,7 +39,8 @@ pub(super) fn collect_prefill(ctx: &mut Context<'_>, access: &CommunityAccess, p
                 prefill.first_round = poll::by_id(ctx.conn, first_round)?.map(|row| row.title).unwrap_or_default();
             } else if let Some(last) = &poll.origin.previous_poll_id {
                 let last = polls::load(ctx, access, last)?;
-                prefill.repeated = (repeat::find_repeat(ctx, &last)? == Repeat::Begun(id.clone())).then_some(last.row.title);
+                let numbers = repeat::list_repeated_numbers(ctx, &last, poll)?;
+                prefill.repeated = (!numbers.is_empty()).then_some((last.row.title, numbers));
             }
         }
         Kind::Counting => {
@@ -83,9 +83,8 @@ fn item_decisions(certificate: &Value) -> Vec<(String, Vec<String>)> {
     let parse_decision = |item: &Value| {
         let sentences = item.get("sentences").and_then(Value::as_array).into_iter().flatten();
         let sentences = sentences.filter_map(|sentence| sentence.get("zh")?.as_str());
-        let (comparison, own): (Vec<&str>, Vec<&str>) = sentences.partition(|sentence| sentence.starts_with("对照"));
-        let comparison = comparison.into_iter().map(str::to_owned);
-        (text(item, "title"), notice::reword_for_paper(own).into_iter().chain(comparison).collect())
+        let (result, comparison) = notice::reword_for_paper(sentences);
+        (text(item, "title"), result.into_iter().chain(comparison.into_iter().map(str::to_owned)).collect())
     };
     items.map(parse_decision).collect()
 }

@@ -30,6 +30,11 @@ impl Poll {
         !self.decisions.is_empty() && self.decisions.iter().all(|decision| *decision == ItemDecision::Undecided)
     }
 
+    /// Whether its election was counted, and gave somebody a seat.
+    pub(crate) fn has_elected_members(&self) -> bool {
+        !self.decisions.is_empty() && self.election().is_some() && !self.has_elected_nobody()
+    }
+
     /// Whether its election was counted, and gave nobody a seat.
     pub(crate) fn has_elected_nobody(&self) -> bool {
         self.list_undecided().any(|item| matches!(item, AgendaItem::Committee(_)))

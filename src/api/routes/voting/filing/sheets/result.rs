@@ -108,9 +108,7 @@ fn build_item_rows(item: &ItemTotals, answers: Vec<(Cell, &OptionVotes)>, (label
 
 /// Splits an item's sentences in two: those on the result, and those on the alternative rule for blank and invalid ballots.
 pub(super) fn split_sentences(item: &ItemTotals) -> (Vec<String>, Vec<&str>) {
-    let sentences = item.sentences.iter().map(|sentence| sentence.zh.as_str());
-    let (own, comparison): (Vec<&str>, _) = sentences.partition(|sentence| !sentence.starts_with("对照"));
-    (reword_for_paper(own), comparison)
+    reword_for_paper(item.sentences.iter().map(|sentence| sentence.zh.as_str()))
 }
 
 /// Returns the result of the draw between tied candidates, and a sentence that describes it. `None` before the draw.
@@ -224,8 +222,7 @@ pub(super) fn build_adopted_rules(
     }
     // Rules can be adopted in a vote that gives the estate no committee.
     let poll = source.poll;
-    let has_director =
-        (poll.election().is_some() && !poll.has_elected_nobody()) || poll.origin.convener == Convener::OwnersCommittee;
+    let has_director = poll.has_elected_members() || poll.origin.convener == Convener::OwnersCommittee;
     let signers: &[&str] = if has_director { &["业主委员会主任"] } else { &["召集单位负责人"] };
     Ok(report.map(|report| report.with_signatures(signers)))
 }
