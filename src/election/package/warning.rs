@@ -92,7 +92,9 @@ impl Warning {
                 )
             }
             (Language::Chinese, Self::FewerThanSeats { candidates, seats, .. }) => {
-                format!("候选人只有 {candidates} 人，应选 {seats} 人，会有缺额。")
+                format!(
+                    "候选人只有 {candidates} 人，应选 {seats} 人，会有缺额；选整个业委会的，不足最低人数就选不成。请再动员业主报名。"
+                )
             }
             (Language::Chinese, Self::NoChoice { .. }) => "候选人数与应选人数相同。当地若要求差额选举，请增加候选人。".to_owned(),
             (Language::English, Self::Unreachable { candidates, seats, .. }) => {
@@ -101,7 +103,9 @@ impl Warning {
                 )
             }
             (Language::English, Self::FewerThanSeats { candidates, seats, .. }) => {
-                format!("Only {candidates} candidates for {seats} seats: some stay empty.")
+                format!(
+                    "Only {candidates} candidates for {seats} seats: some stay empty, and a new committee fails below its least number. Find more."
+                )
             }
             (Language::English, Self::NoChoice { .. }) => {
                 "As many candidates as seats. If the local rule wants a choice, find more candidates.".to_owned()

@@ -12,8 +12,9 @@ use crate::store::Millis;
 use crate::store::accounts::community::Community;
 use crate::store::upkeep::task::{self as rows, Cancellation};
 
-/// How long a cancellation causes tasks, in milliseconds. The staff may have told the owners on paper, which no data show.
-const FOLLOW_UP_MS: Millis = 14 * DAY_MS;
+/// How long a cancellation causes tasks, in days. The staff may have told the owners on paper, which no data show.
+const FOLLOW_UP_DAYS: i64 = 14;
+const FOLLOW_UP_MS: Millis = FOLLOW_UP_DAYS * DAY_MS;
 const NOTICE_WORD: &str = "取消";
 
 const POST_CANCELLATION: Template = Template {
@@ -73,7 +74,11 @@ pub(super) fn list_notice_tasks(
         let mut own = notices.iter().filter(|notice| notice.posted_at >= *at && notice.names_poll(title));
         if !own.any(|notice| counted.insert((notice.number, title))) {
             let task = POST_CANCELLATION.build().with_name(title).with_subject(poll);
-            tasks.push(Task { poll: Some(poll.clone()), ..task }.offer_to(access.roles()));
+            let details = vec![[
+                format!("取消满 {FOLLOW_UP_DAYS} 天以后不再提醒，请尽早办。"),
+                format!("This reminder ends {FOLLOW_UP_DAYS} days after the cancellation, so do it soon."),
+            ]];
+            tasks.push(Task { poll: Some(poll.clone()), details, ..task }.offer_to(access.roles()));
         }
     }
     Ok(tasks)

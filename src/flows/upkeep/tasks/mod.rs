@@ -195,9 +195,9 @@ fn adapt_to_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, task: Task,
 /// What is left for a supervisor once the estate has begun a poll on a petition.
 fn describe_answered_petition(open_duty: &OpenDuty, poll_title: &str) -> Task {
     let hint = [
-        format!("小区已经新建《{poll_title}》；核对它就是联名要求的，投票按期开始的，当天标为已办"),
+        format!("小区已经新建《{poll_title}》；核对它就是联名要求的，投票开始那天，点“详情”标为已办"),
         format!(
-            "The estate has begun “{poll_title}”. Check that the petition asks for this, and mark it as done on the day on which the voting begins"
+            "The estate has begun “{poll_title}”. Check that the petition asks for this, and mark it as done under Details on the day on which the voting begins"
         ),
     ];
     let title = ["核对小区按联名发起的表决", "Check the vote that the estate has begun on the petition"].map(str::to_owned);

@@ -148,7 +148,7 @@ pub(super) const ANNOUNCE: Template = Template {
     stakes: Stakes::High,
     wording: Wording {
         title: ["发布会议公告", "Announce the meeting"],
-        hint: ["定下全体业主投票的时间", "Set the days on which the owners vote"],
+        hint: ["定下业主投票的时间", "Set the days on which the owners vote"],
         button: ["去发布", "Announce"],
         screen: Screen::Poll(""),
     },
@@ -478,8 +478,8 @@ pub(super) const REVIEW_FILING: Template = Template {
     roles: &[Role::Supervisor],
     stakes: Stakes::High,
     wording: Wording {
-        title: ["小区已经递交备案材料，请答复", "The estate has handed in its filing: answer it"],
-        hint: ["材料在这里也能看；答复以后，由小区记下", "Its papers are here too. The estate records your answer"],
+        title: ["小区记下已经递交备案材料，请答复", "The estate says that it has filed: answer it"],
+        hint: ["没有收到的，请告诉小区；您的答复由小区记下", "Tell the estate if nothing came. It records your answer"],
         button: ["看材料", "See the papers"],
         screen: Screen::Poll("filing"),
     },

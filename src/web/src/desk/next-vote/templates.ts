@@ -69,8 +69,8 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
         'A failed renewal is no dismissal: if the company goes on, so does the contract, without a fixed term (Civil Code 948).',
       ),
       said(
-        '请早点表决：北京要在合同到期前 6 个月，重庆、西安在到期前 90 天。',
-        'Vote early: Beijing asks for 6 months before the contract ends, Chongqing and Xi’an for 90 days.',
+        '请早点表决，留出另选的时间。有的地方定了期限：北京在合同到期前 6 个月，重庆、西安在到期前 90 天。',
+        'Vote early, to leave time for another choice. Some places set a limit: Beijing asks for 6 months before the contract ends, Chongqing and Xi’an for 90 days.',
       ),
     ],
   },

@@ -13,11 +13,11 @@ export const T = {
     'These are all petitions, also those that are not handed in. The committee sees only text and totals of those that are; pass on neither names nor the others.',
   ),
   superviseMeeting: said(
-    '街道要做的：核对名单和签名的原件，督促业委会按期开会；到期不开的，责令限期召开。办完以后，在“今天”里标为已办。',
+    '街道要做的：核对名单和签名的原件，督促业委会按期开会；到期不开的，责令限期召开。办完以后，在“今天”里点这件事的“详情”，标为已办。',
     'For the office: check the names and the signed sheets, and see that the committee calls the assembly in time; if it does not, order it to. Then tick it under Today.',
   ),
   superviseGroup: said(
-    '街道要做的：核对名单和签名的原件，按期组建筹备组。办完以后，在“今天”里标为已办。',
+    '街道要做的：核对名单和签名的原件，按期组建筹备组。办完以后，在“今天”里点这件事的“详情”，标为已办。',
     'For the office: check the names and the signed sheets, and form the preparatory group in time. Then tick it under Today.',
   ),
   countHandedIn: (petitions: number): Said =>
