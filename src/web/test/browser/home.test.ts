@@ -2,7 +2,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished } from 'vitest';
 import { itOn } from './engines.ts';
-import { proveOwner } from './identity.ts';
+import { findFlatField, proveOwner } from './identity.ts';
 import { Reader, text, USUAL_PHONE } from './reader.ts';
 import { inSight } from './sight.ts';
 import { axeViolations, launch, shoot, tooSmall, untranslated } from './site.ts';
@@ -86,5 +86,19 @@ itOn('SQLite', 'an owner goes from a poll to 我家, is remembered, and removes 
     await follow(page, '返回小区首页');
     await follow(page, '我家');
     await page.getByLabel('业主姓名').waitFor();
+  });
+});
+
+itOn('SQLite', 'in an estate of one stair, the room number alone gets a code', async (program) => {
+  const stage = await Stage.new(program);
+  await stage.publishRoll();
+  const [room, name, phone] = OWNERS[7];
+  await new Reader(browser, program.url).visit(stage.page, USUAL_PHONE, async (page) => {
+    await follow(page, '我家');
+    await findFlatField(page).fill(room);
+    await page.getByRole('option', { name: `3栋2单元${room}` }).waitFor();
+    await page.getByLabel('业主姓名').fill(name);
+    await page.getByRole('button', { name: '发验证码' }).click();
+    expect(await program.code(phone)).toMatch(/^\d{6}$/);
   });
 });

@@ -7,7 +7,7 @@ import { query } from '../asked.ts';
 import { building as nameBuilding, room } from '../figures.ts';
 import { say } from '../lang.ts';
 import './flat.css';
-import { matchBuildings, matchFlats, readAddress } from './flats.ts';
+import { findLoneFlat, matchBuildings, matchFlats, readAddress } from './flats.ts';
 import { toAddress, type Address } from './identity.ts';
 
 const { community, label, wrong, optional } = defineProps<{
@@ -58,22 +58,28 @@ async function loadFlats(building: string): Promise<void> {
   else flatsByBuilding.delete(building);
 }
 
+const matchedBuildings = computed(() => (text.value.trim() ? matchBuildings(text.value, buildings.value).slice(0, MAX_MATCHED_BUILDINGS) : []));
+const matchedFlats = computed(() => matchedBuildings.value.flatMap((name) => flatsByBuilding.get(name) ?? []));
+/** Many do not tap a suggestion. The text stays as it is typed, because more digits may follow. */
+const loneFlat = computed(() => (matchedBuildings.value.length === 1 ? findLoneFlat(text.value, matchedFlats.value) : undefined));
+watch(loneFlat, (flat) => flat && (address.value = flat));
+const readText = (): Address => loneFlat.value ?? readAddress(text.value);
+
 const toLabel = (flat: Address): string => room(flat).zh;
 watch(
   () => toLabel(address.value),
   (given) => {
-    if (given !== toLabel(readAddress(text.value))) text.value = given;
+    if (given !== toLabel(readText())) text.value = given;
   },
   { immediate: true },
 );
 
-const matchedBuildings = computed(() => (isSuggesting.value ? matchBuildings(text.value, buildings.value).slice(0, MAX_MATCHED_BUILDINGS) : []));
-watch(matchedBuildings, (names) => names.forEach((name) => void loadFlats(name)));
+watch(matchedBuildings, (names) => isSuggesting.value && names.forEach((name) => void loadFlats(name)));
 watch(chosenBuilding, (name) => name !== undefined && void loadFlats(name));
 
 const suggestions = computed(() => {
-  const flats = matchedBuildings.value.flatMap((name) => flatsByBuilding.get(name) ?? []);
-  const isComplete = flats.some((flat) => toLabel(flat) === toLabel(address.value));
+  const flats = isSuggesting.value ? matchedFlats.value : [];
+  const isComplete = flats.some((flat) => toLabel(flat) === toLabel(readAddress(text.value)));
   return isComplete ? [] : matchFlats(text.value, flats).slice(0, MAX_SUGGESTIONS);
 });
 const lacksBuilding = computed(
@@ -83,7 +89,7 @@ const flatsToChoose = computed(() => (chosenBuilding.value === undefined ? [] : 
 
 function type(event: Event): void {
   text.value = (event.target as HTMLInputElement).value;
-  address.value = readAddress(text.value);
+  address.value = readText();
   [isSuggesting.value, activeIndex.value] = [text.value.trim() !== '', -1];
 }
 

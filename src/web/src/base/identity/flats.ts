@@ -39,3 +39,10 @@ export function matchFlats(typed: string, flats: readonly Address[]): Address[] 
   ];
   return [...new Set(matches)];
 }
+
+/** The flat that `501` or `3-501` names, if only one fits. The service would not find it without its building and stair. */
+export function findLoneFlat(typed: string, flats: readonly Address[]): Address | undefined {
+  if (!/^(?:\d+[-\s栋幢号楼#]+)?\d{3,4}室?$/.test(typed.normalize('NFKC').trim())) return undefined;
+  const [first, second] = flats.filter(({ building, room }) => [toNumberKey(room), toNumberKey(building, room)].includes(toNumberKey(typed)));
+  return second ? undefined : first;
+}
