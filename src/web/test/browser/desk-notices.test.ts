@@ -125,12 +125,12 @@ it('a canvasser photographs each place with a phone, also after the signal was g
   await close();
 });
 
-it('the first notice asks for the contact once, and is on the public page of a poll that is still a draft', async () => {
+it('the first notice asks for the contact and the group’s day once, and is on the public page of a poll that is still a draft', async () => {
   const polls = `/api/v1/communities/${stage.community}/polls`;
   const body = { title: '还在筹备的表决', items: [{ type: 'matter', subject: 'other_major', title: '是否起诉' }] };
   const { id } = await stage.chair.ok<{ id: string }>('POST', polls, { body });
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${id}/notices/write/group_formed`);
-  const answers = { 筹备组哪天成立的: '2026年3月2日', 联系地点: '门卫室', 联系电话: '12345', '有异议的，哪天以前提': '3月9日', 联系人: '李大姐' };
+  const answers = { 筹备组哪天成立的: '2026-03-02', 联系地点: '门卫室', 联系电话: '12345', '有异议的，哪天以前提': '3月9日', 联系人: '李大姐' };
   await page.getByLabel('联系人').waitFor();
   expect(await page.locator('form.draft > .field > label').allInnerTexts()).toEqual([...Object.keys(answers), '贴在哪里']);
   await inspect(page, 'notice-gaps');
@@ -140,12 +140,15 @@ it('the first notice asks for the contact once, and is on the public page of a p
   await page.getByRole('dialog').getByRole('button', { name: '再改改' }).click();
   expect(await page.getByLabel('有异议的，哪天以前提').inputValue()).toBe('3月9日');
   await page.getByLabel('有异议的，哪天以前提').fill('3月10日');
+  await page.getByLabel('筹备组哪天成立的').fill('2026-03-01');
   await page.getByRole('button', { name: '写好了，定稿' }).click();
+  await page.getByRole('dialog').getByText('已于2026年3月1日成立').waitFor();
   await page.getByRole('dialog').getByText('3月10日').first().waitFor();
   await page.getByRole('dialog').getByRole('button', { name: '定稿' }).click();
   await page.getByText('还没有照片的位置').waitFor();
   await shoot(page, 'notice-final');
   expect((await stage.chair.ok<Schema<'Poll'>>('GET', `${polls}/${id}`)).contact).toMatchObject({ name: '李大姐', phone: '12345', place: '门卫室' });
+  expect(await stage.chair.ok('GET', `/api/v1/communities/${stage.community}`)).toMatchObject({ group_formed_on: '2026-03-01' });
   expect(complaints).toEqual([]);
   await close();
 

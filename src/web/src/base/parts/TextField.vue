@@ -20,7 +20,7 @@ const {
   /** What is wrong, said by the service. */
   wrong?: string | undefined;
   lines?: number;
-  type?: 'text' | 'tel';
+  type?: 'text' | 'tel' | 'date';
   /** Characters at most. A longer text stays whole, and the field says by how much it is too long. */
   most?: number;
   autocomplete?: string;

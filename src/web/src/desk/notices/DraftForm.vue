@@ -17,6 +17,7 @@ import { saveHelper } from '../items/contact.ts';
 import { linkTo } from '../link.ts';
 import { toLocal } from '../local-time.ts';
 import { namesPreparatoryGroup } from '../next-vote/leftovers.ts';
+import { saveFormationDay } from '../office/formation-day.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { sourceOf, useEdition } from '../parts/edition.ts';
 import NoticeText from '../parts/NoticeText.vue';
@@ -125,17 +126,24 @@ const places = computed(() =>
 
 const form = useTemplateRef<HTMLFormElement>('form');
 
+let savedFormed: string | undefined;
+
 async function store(): Promise<void> {
   const { from, until } = fields.value;
-  const { name, phone, place } = typed.fields.values;
+  const { name, phone, place, formed } = typed.fields.values;
   const body = { parts: parts.value, places: places.value, ...(from && until && { window: { from, until } }) };
   await save(async (version) => {
     const params = { path, header: { 'If-Match': version } };
     saved.value = await readVersion(api.PUT('/api/v1/communities/{community}/polls/{poll}/notices/{notice}', { params, body }));
     return versioned(saved.value);
   });
-  // So that no other notice asks again. If the service does not take it as a contact, this notice has it all the same.
+  // So that nothing asks again. If the service does not take the contact or the day, this notice has them all the same.
   if (!contact && name && phone && place) await saveHelper({ community, poll }, { name, phone, place }).catch(() => undefined);
+  if (formed && formed !== savedFormed)
+    await saveFormationDay(community, formed, savedFormed).then(
+      () => (savedFormed = formed),
+      () => undefined,
+    );
   // What is saved need not be remembered here too.
   const now = fieldsOf(saved.value.value);
   typed.clear();
@@ -221,11 +229,12 @@ const discard = (): Promise<void> =>
       >
 
       <TextField
-        v-for="{ key, label, example, lines } in gaps"
+        v-for="{ key, label, example, lines, isDate } in gaps"
         :key="key"
         :model-value="typed.fields.values[key] ?? ''"
         :label="say(label)"
         :hint="example ? say(example) : ''"
+        :type="isDate ? 'date' : 'text'"
         :lines="lines ?? 1"
         :most="lines ? 10000 : 200"
         :wrong="lacking && !typed.fields.values[key]?.trim() ? say(T.unfilled) : ''"

@@ -121,7 +121,7 @@ export const T = {
   repeat: said('用这些内容重新表决', 'Vote again with these contents'),
   repeatOpen: said('没有定下来的，重新表决', 'Vote again on what is undecided'),
   groupLimitUnchecked: said(
-    '筹备期限只按小区设置里的成立日期检查，那里还空着；有没有超期，请自己核对。',
+    '筹备期限只按“小区资料”里的成立日期检查，那里还空着；有没有超期，请自己核对。',
     'The estate’s settings lack the day on which the group was formed, so check its time limit yourself.',
   ),
   electAgain: said('新建一次选举', 'Create the new election'),
