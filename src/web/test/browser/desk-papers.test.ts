@@ -405,6 +405,7 @@ it('an envelope that lay in a box at the end counts once both have confirmed the
   await one.getByRole('link', { name: '去登记票箱里的信封' }).click();
   await one.getByLabel('里面有几个信封').fill('1');
   await inspect(one, 'seals');
+  expect(await one.locator('main .button.main').allInnerTexts()).toEqual(['填好了，请另一位确认']);
   await presses(one, '填好了，请另一位确认');
   await one.getByText('等另一位计票人确认').waitFor();
   expect(await one.getByRole('button', { name: '我是另一位，确认无误' }).count()).toBe(0);

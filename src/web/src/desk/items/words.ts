@@ -125,8 +125,8 @@ export const T = {
 /** `应选委员 5 人，候补最多 2 人`. */
 export const seatsSaid = (seats: number, alternates: number) =>
   alternates > 0
-    ? said(`应选委员 ${seats} 人，候补最多 ${alternates} 人`, `${seats} seats, and ${alternates} alternates at most`)
-    : said(`应选委员 ${seats} 人`, `${seats} seats`);
+    ? said(`应选委员 ${seats} 人，候补最多 ${alternates} 人`, `Seats: ${seats}; alternates: ${alternates} at most`)
+    : said(`应选委员 ${seats} 人`, `Seats: ${seats}`);
 
 export const seatsChanged = (before: Said): Said =>
   said(

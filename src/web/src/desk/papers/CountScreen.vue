@@ -66,7 +66,6 @@ async function refresh(): Promise<void> {
       :lacks-photos="boxes.value?.photos === 0"
       @done="refresh"
     />
-    <BalancePart :balance="papers.balance" />
     <AskedPart v-if="ENDED.includes(own.state)" v-slot="{ value }" :asked="boxes">
       <BoxesPart v-if="papers.balance.issued > 0 || value.takes_entries" :own="own" :boxes="value" :acts="isTeller" @done="refresh" @uploaded="boxes.again()" />
     </AskedPart>
@@ -91,5 +90,6 @@ async function refresh(): Promise<void> {
         @done="refresh"
       />
     </template>
+    <BalancePart :balance="papers.balance" />
   </AskedPart>
 </template>

@@ -20,6 +20,7 @@ const { community, poll } = defineProps<{ community: string; poll: string }>();
 const { params, asked, isTeller } = usePapers(community, poll);
 const boxes = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/boxes', { params })));
 const confirmed = computed(() => (boxes.value?.takes_entries ? boxes.value.seals.filter(({ tellers }) => tellers.length > 1) : []));
+const awaitsSeal = computed(() => boxes.value?.takes_entries === true && confirmed.value.length === 0);
 async function readAgain(): Promise<void> {
   await Promise.all([asked.again(), (boxes.value?.takes_entries === true || !boxes.value?.emptied_afterwards) && boxes.again()]);
 }
@@ -63,7 +64,6 @@ function record(): void {
   <h1 class="unseen">{{ say(T.desk) }}</h1>
   <p v-if="!isTeller" class="empty">{{ say(T.forTellers) }}</p>
   <AskedPart v-else v-slot="{ value: { own, papers } }" :asked="asked">
-    <BalancePart :balance="papers.balance" />
     <SealsPart v-if="boxes.value?.takes_entries" :poll="own" :seals="boxes.value.seals" @changed="boxes.again()" />
     <p v-if="!['announced', 'open', 'closed'].includes(own.state)" class="empty">{{ say(T.deskWhen) }}</p>
     <form v-else class="card" @submit.prevent="record">
@@ -71,7 +71,7 @@ function record(): void {
       <p v-else-if="papers.balance.issued === 0" class="panel">
         {{ say(T.nonePrinted) }} <RouterLink :to="linkTo('papers', community, poll)">{{ say(T.print) }}</RouterLink>
       </p>
-      <p v-if="boxes.value?.takes_entries && confirmed.length === 0"><b>{{ say(SEALS.unconfirmed) }}</b></p>
+      <p v-if="awaitsSeal"><b>{{ say(SEALS.unconfirmed) }}</b></p>
       <p v-if="own.state === 'open'"
         >{{ say(papers.balance.issued > 0 && boxes.value?.emptied_afterwards === false ? T.recordBefore : SEALS.sealBefore)
         }}<strong>{{ say(deadline(closeOf(own) ?? '')) }}</strong></p
@@ -101,7 +101,7 @@ function record(): void {
         <label :for="id">{{ say(T.scan) }}</label>
         <input :id="id" ref="input" v-model="serial" type="text" maxlength="16" autocomplete="off" autocapitalize="characters" spellcheck="false" />
       </div>
-      <button type="submit" class="button main">{{ say(T.record) }}</button>
+      <button type="submit" class="button" :class="{ main: !awaitsSeal }">{{ say(T.record) }}</button>
     </form>
     <p v-if="stuck.length > 0" class="panel bad" role="alert">
       {{ say(T.unsent) }}{{ stuck.join(', ') }}
@@ -118,5 +118,6 @@ function record(): void {
         </li>
       </ul>
     </section>
+    <BalancePart :balance="papers.balance" />
   </AskedPart>
 </template>

@@ -19,7 +19,7 @@ import VerdictLine from './VerdictLine.vue';
 import { ENVELOPES, OFFLINE, STATES, T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
-const { params, asked } = usePapers(community, poll);
+const { params, asked, isTeller } = usePapers(community, poll);
 const entries = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/offline', { params })));
 const refresh = (): Promise<unknown> => Promise.all([asked.again(), entries.again()]);
 
@@ -54,8 +54,8 @@ const discard = (own: string): Promise<void> =>
 
 <template>
   <h1 class="unseen">{{ say(OFFLINE.heading) }}</h1>
-  <AskedPart v-slot="{ value: { own, papers } }" :asked="asked">
-    <BalancePart :balance="papers.balance" />
+  <p v-if="!isTeller" class="empty">{{ say(T.forTellers) }}</p>
+  <AskedPart v-else v-slot="{ value: { own, papers } }" :asked="asked">
     <OfflineForm v-if="['announced', 'open', 'closed'].includes(own.state)" v-bind="params.path" :ended="own.state === 'closed'" />
     <p v-else class="empty">{{ say(T.deskWhen) }}</p>
     <AskedPart v-slot="{ value: { until, waiting } }" :asked="entries">
@@ -102,5 +102,6 @@ const discard = (own: string): Promise<void> =>
         </ul>
       </section>
     </AskedPart>
+    <BalancePart :balance="papers.balance" />
   </AskedPart>
 </template>

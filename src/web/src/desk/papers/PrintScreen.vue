@@ -72,7 +72,6 @@ const page = ({ q, cursor }: ListQuery) =>
   <h1 class="unseen">{{ say(T.print) }}</h1>
   <p v-if="!isTeller" class="empty">{{ say(T.forTellers) }}</p>
   <AskedPart v-else v-slot="{ value: { own, papers } }" :asked="asked">
-    <BalancePart :balance="papers.balance" />
     <FormProblem :problem="problem" />
     <AskedPart v-slot="{ value }" :asked="stairs">
       <p v-if="value.length === 0 || !['announced', 'open'].includes(own.state)" class="empty">{{ say(T.printWhen) }}</p>
@@ -108,6 +107,7 @@ const page = ({ q, cursor }: ListQuery) =>
       </section>
     </AskedPart>
     <template v-if="papers.balance.printed > 0">
+      <BalancePart :balance="papers.balance" />
       <h2>{{ say(T.all) }}</h2>
       <ListFrame
         :key="JSON.stringify(papers.balance)"

@@ -18,6 +18,8 @@ const path = { community: poll.community, poll: poll.id };
 
 const nextName = (known: readonly string[]): string => poll.contact?.boxes?.find((name) => !known.includes(name)) ?? '';
 const names = computed(() => seals.map(({ box }) => box));
+/** Once a box is confirmed, scanning its envelopes is the main work. */
+const isFirst = computed(() => seals.every(({ tellers }) => tellers.length < 2));
 const fields = reactive({ box: nextName(names.value), sealed: closeOf(poll) ?? '', envelopes: '', isShown: false });
 
 /** What this teller has said here, and so cannot confirm. */
@@ -43,10 +45,18 @@ const describe = (): Promise<void> => confirm({ box: fields.box, sealed_at: fiel
       <li v-for="seal in seals" :key="seal.box">
         <strong lang="zh-CN">{{ seal.box }}</strong> {{ say(describeSeal(seal)) }} <small lang="zh-CN">{{ seal.tellers.join('、') }}</small>
         <template v-if="seal.tellers.length < 2">
-          <button v-if="!stated.has(keyOf(seal))" type="button" class="small-button apart" :disabled="sending" @click="confirm(seal)">{{
-            say(SEALS.confirm)
-          }}</button>
-          <button type="button" class="small-button" @click="Object.assign(fields, { box: seal.box, isShown: true })">{{ say(SEALS.correct) }}</button>
+          <button
+            v-if="!stated.has(keyOf(seal))"
+            type="button"
+            class="button apart"
+            :class="{ main: isFirst && !fields.isShown }"
+            :disabled="sending"
+            @click="confirm(seal)"
+            >{{
+              say(SEALS.confirm)
+            }}</button
+          >
+          <button type="button" class="small-button apart" @click="Object.assign(fields, { box: seal.box, isShown: true })">{{ say(SEALS.correct) }}</button>
         </template>
       </li>
     </ul>
@@ -58,11 +68,14 @@ const describe = (): Promise<void> => confirm({ box: fields.box, sealed_at: fiel
         <MinuteField v-model="fields.sealed" :label="say(SEALS.sealed)" :wrong="wrong['sealed_at']" />
       </div>
       <p class="hint">{{ say(SEALS.sealedHint) }}</p>
-      <button type="submit" class="button" :disabled="sending">{{ say(SEALS.describe) }}</button>
+      <p class="actions">
+        <button type="submit" class="button" :class="{ main: isFirst }" :disabled="sending">{{ say(SEALS.describe) }}</button>
+        <button type="button" class="button" @click="$emit('changed')">{{ say(SEALS.look) }}</button>
+      </p>
     </form>
-    <p class="actions">
-      <button v-if="seals.length > 0 && !fields.isShown" type="button" class="button" @click="fields.isShown = true">{{ say(SEALS.further) }}</button>
-      <button type="button" class="button" @click="$emit('changed')">{{ say(seals.length > 0 ? T.look : SEALS.look) }}</button>
+    <p v-else class="actions">
+      <button type="button" class="button" @click="fields.isShown = true">{{ say(SEALS.further) }}</button>
+      <button type="button" class="button" @click="$emit('changed')">{{ say(T.look) }}</button>
     </p>
   </section>
 </template>

@@ -182,7 +182,7 @@ export const OFFLINE = {
   ),
   until: said(
     '投票已经截止。票箱里的信封和断网时收的信封，都要在登记开箱以前录完，最晚到 ',
-    'The voting has ended. Envelopes from boxes and from the form for a network failure can be recorded before the opening of the boxes is, and until ',
+    'The voting has ended. Record all envelopes, from the boxes and from the form for a network failure, before you record the opening. The deadline is ',
   ),
   late: said('投票已经截止。现在登记的信封，一律作废。', 'The voting has ended. Every envelope that is recorded now is void.'),
   upload: said('1. 上传两人签字的登记表', '1. Upload the form that both have signed'),
@@ -197,7 +197,7 @@ export const OFFLINE = {
 export const SEALS = {
   sealBefore: said(
     '票箱里的信封，截止后 48 小时内还能登记。截止以前，要登记完发出的票，并由两人给票箱贴封条、写时间。截止：',
-    'Envelopes in boxes can be recorded within 48 hours after the end. Two of you seal each box and write down the time, and every hand-over is recorded, by: ',
+    'Envelopes in boxes can be recorded within 48 hours after the end. Before the end, record every hand-over, and have two of you seal each box and note the time. The voting ends: ',
   ),
   heading: said('票箱里的信封：先确认封箱', 'Envelopes in the boxes: confirm the seal first'),
   how: said(
@@ -238,7 +238,7 @@ export function describeSeal({ sealed_at: sealed, envelopes, tellers, valid }: S
   const earlier = tellers.length > 1 && valid < envelopes ? said('；截止以前登记过的照样算数', '; those recorded before it count too') : said('', '');
   return said(
     `${moment(sealed).zh} 封箱，${envelopes} 个信封。${state.zh}${earlier.zh}`,
-    `sealed ${moment(sealed).en} with ${envelopes} envelopes: ${state.en}${earlier.en}`,
+    `sealed ${moment(sealed).en} with ${envelopes} envelope${envelopes === 1 ? '' : 's'}: ${state.en}${earlier.en}`,
   );
 }
 

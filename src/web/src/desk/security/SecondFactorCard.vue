@@ -54,7 +54,7 @@ const T = {
     '开启期间，工作人员在新的电脑或手机上登录，还要输入短信里的验证码，之后 30 天不用再输。正在工作的人不会被退出。',
     'While they are on, staff also enter a code by SMS on a new computer or phone, and then not for 30 days. Nobody at work is signed out.',
   ),
-  obstacle: said('现在发不出登录验证码。', 'No sign-in code can be sent now. '),
+  obstacle: said('现在发不出登录验证码。', 'No sign-in code can be sent now: '),
   noPhone: said(
     '开启或关闭，都要先往您自己的手机发一个验证码，而您的账号还没有手机号。',
     'The switch takes a code to your own phone, and your account has none.',

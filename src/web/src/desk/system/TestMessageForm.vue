@@ -59,6 +59,6 @@ const T = {
       <p v-if="successMessage" class="panel good"><b>{{ say(successMessage) }}</b> {{ say(T.notReceivedHint) }}</p>
       <p v-if="result?.failure" class="panel bad"><b>{{ say(T.notSentPrefix) }}</b>{{ say(result.failure) }}</p>
     </div>
-    <button type="submit" class="button main" :disabled="sending"><AppIcon :icon="Send" />{{ say(T.sendTestMessage) }}</button>
+    <button type="submit" class="button" :disabled="sending"><AppIcon :icon="Send" />{{ say(T.sendTestMessage) }}</button>
   </form>
 </template>
