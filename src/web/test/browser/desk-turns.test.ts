@@ -1,6 +1,7 @@
 /** Where somebody who had never seen the desk got stuck on the way to an announced vote. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Schema } from '../../src/base/asked.ts';
 import { DAY } from '../../src/desk/local-time.ts';
 import { confirmWarnings, goTo, inspect, open, openTab, sitDown } from './desk.ts';
 import { PASSWORD, Program } from './program.ts';
@@ -90,9 +91,14 @@ it('今天 lists the tasks of every draft, and offers nothing that cannot be use
   await expect.poll(() => page.locator('.running .card .grow').allInnerTexts()).toEqual(titles);
   const rows = await page.locator('.tasks > li').allInnerTexts();
   expect(titles.filter((title) => !rows.some((row) => row.includes(title)))).toEqual([]);
+  // The page keeps the service's order, across all polls.
+  const { tasks } = await first.chair.ok<Schema<'EstateTasks'>>('GET', `/api/v1/communities/${first.community}/tasks`);
+  const due = tasks.filter(({ mine, urgency }) => mine && urgency !== 'optional');
+  expect(due.map(({ title }, index) => rows[index]?.includes(title.zh))).toEqual(rows.map(() => true));
   const badges = await page.locator('.menu .badge').allTextContents();
   // 今天 has no badge, so the steps that are taken on a poll's 进度 are counted only above the list.
   const links = await page.locator('.tasks > li').evaluateAll((all) => all.map((row) => row.querySelector('a')?.hash ?? ''));
+  expect(links.map((link) => /\/p\/(\w+)/.exec(link)?.[1])).toEqual(due.map(({ poll }) => poll));
   const elsewhere = links.filter((link) => !/\/p\/[^/]+$/.test(link));
   expect(
     badges.reduce((sum, badge) => sum + parseInt(badge), 0),

@@ -2,6 +2,7 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
+import type { Term } from '../../src/desk/term/term.ts';
 import { confirmWarnings, goTo, inspect, sitDown } from './desk.ts';
 import { enterStair, takePhone } from './doors.ts';
 import { Program } from './program.ts';
@@ -25,7 +26,7 @@ function votingOf(stage: Stage): Voting {
   return voting;
 }
 
-async function fileElection(): Promise<Stage> {
+async function holdElection(): Promise<Stage> {
   const rules = [{ key: 'roll_publish_days', value: { count: 9, unit: 'days' }, basis: 'S', source: '议事规则第九条' }];
   const stage = await Stage.new(program, rules, [{ type: 'committee', title: '选举业主委员会委员', scope: 'whole', seats: 5, alternates: 1 }], 'national');
   await stage.toAnnouncement();
@@ -46,13 +47,12 @@ async function fileElection(): Promise<Stage> {
   await stage.step('publish-result', {});
   await program.wait(20 * 86_400);
   await stage.comesTo('final');
-  await stage.step('file', {});
   return stage;
 }
 
 beforeAll(async () => {
   [browser, program] = await Promise.all([launch(), Program.start()]);
-  election = await fileElection();
+  election = await holdElection();
 }, 600_000);
 afterAll(async () => {
   for (const voting of votings) voting.close();
@@ -71,6 +71,28 @@ async function create(page: Page): Promise<Stage> {
   await page.getByText('已经新建').waitFor();
   return new Stage(program, election.chair, election.members, election.community, /\/p\/(\w+)\/items/.exec(page.url())?.[1] ?? '');
 }
+
+it('the hand-over offers the filing, and then its bundle', async () => {
+  await election.chair.signIn();
+  const terms = `/api/v1/communities/${election.community}/terms`;
+  const { items } = await election.chair.ok<{ items: [Term] }>('GET', terms);
+  const [{ id, starts_on, ends_on, members, version }] = items;
+  const director = members[0]?.id ?? '';
+  await election.chair.ok('PUT', `${terms}/${id}`, { body: { starts_on, ends_on, director, deputies: [] }, headers: { 'If-Match': `"${version}"` } });
+  await program.accepts((await election.chair.ok<{ link: string }>('POST', `${terms}/${id}/invitations`, { body: { member: director } })).link);
+  const { page, close } = await sitDown(browser, program, election.chair, `/c/${election.community}/term`);
+  const openHandOver = async () => {
+    await button(page, '分工、罢免、换届').click();
+    await page.locator('.term-menu').getByRole('button', { name: '完成交接' }).click();
+  };
+  await openHandOver();
+  expect(await page.getByRole('dialog').getByRole('link', { name: '先去备案' }).getAttribute('href')).toContain(`${election.poll}/filing`);
+  await election.step('file', {});
+  await page.reload();
+  await openHandOver();
+  await button(page, '下载备案包').waitFor();
+  await close();
+});
 
 it('from a filed election to the published next vote in at most 25 clicks, without an import', async () => {
   const { page, complaints, close } = await sitDown(browser, program, election.chair);
@@ -119,6 +141,9 @@ it('from a filed election to the published next vote in at most 25 clicks, witho
   expect(contact).toEqual(HELPER);
 
   await page.goto(`${program.url}/desk#/c/${renewal.community}/p/${renewal.poll}/opening`);
+  await button(page, /^指定/).click();
+  await page.getByText('下面是上一次的受托人').waitFor();
+  await button(page, '取消').click();
   await button(page, /^指定/).click();
   await page.getByText('下面是上一次的受托人').waitFor();
   expect(await page.getByRole('dialog').getByRole('textbox').inputValue()).toBe('街道赵书记');
@@ -182,10 +207,19 @@ it('a second vote begins beside it, is held back by a gap, and saves its rules f
   await close();
 });
 
+it('the menu follows its badge into the other vote, and says so', async () => {
+  await fee.waitFor('roll');
+  await renewal.announce();
+  const { page, close } = await sitDown(browser, program, election.chair, `/c/${fee.community}/p/${fee.poll}/items`);
+  await goTo(page, '今天');
+  await page.locator(`.menu a[href$="/p/${renewal.poll}/opening"]`).click();
+  await page.getByText(/已切换到《.*续聘物业公司/).waitFor();
+  await close();
+});
+
 it('with both open, chair, canvasser and owner each see which is which', async () => {
   const [first, second] = [votingOf(renewal), votingOf(fee)];
-  await fee.waitFor('roll');
-  for (const stage of [renewal, fee]) await stage.announce();
+  await fee.announce();
   for (const voting of [first, second]) await voting.prepare();
   await second.opens();
   await renewal.comesTo('open');

@@ -10,10 +10,11 @@ import { service } from '../../base/service.ts';
 import type { Screen } from '../screen.ts';
 import { ESTATE_TABS } from '../screens.ts';
 import { session } from '../session.ts';
+import { tell } from '../told.ts';
 import { choosePlace, isAboutOnePoll, isDue, isOnlySupervised, rolesIn, tasksOf, usePlace, work } from '../work.ts';
 import { W } from '../words.ts';
 import { helpLink } from './help.ts';
-import { buildMenu } from './menu.ts';
+import { buildMenu, type MenuEntry } from './menu.ts';
 import PersonMenu from './PersonMenu.vue';
 import PollSwitch from './PollSwitch.vue';
 import ReadingSwitches from './ReadingSwitches.vue';
@@ -66,8 +67,20 @@ watch(
 /** On a phone the side is out of sight until it is asked for. */
 const isSideOpen = ref(false);
 const content = useTemplateRef<HTMLElement>('content');
+let chosenEntry: MenuEntry | undefined;
+function chooseEntry(chosen: MenuEntry): void {
+  isSideOpen.value = false;
+  chosenEntry = chosen;
+}
+/** The screens of two polls look alike, so a switch that the menu has made is said aloud. */
+function announceSwitch(): void {
+  const title = community.value?.polls.find(({ poll: id }) => id === chosenEntry?.otherPoll && id === route.params['poll'])?.title;
+  if (title) tell(said(`已切换到《${title}》：待办在这次表决里`, `Switched to “${title}”, where the task is`));
+  chosenEntry = undefined;
+}
 watch([() => route.path, () => community.value?.community], async () => {
   isSideOpen.value = false;
+  announceSwitch();
   await nextTick();
   // Keyboard and screen reader begin at the top of the new screen.
   content.value?.focus({ preventScroll: true });
@@ -88,7 +101,7 @@ const T = {
 <template>
   <div class="frame" :class="{ 'side-open': isSideOpen }" @keydown.esc="isSideOpen = false">
     <a class="skip" href="#content" @click.prevent="content?.focus()">{{ say(T.skip) }}</a>
-    <SideMenu :community="community" :offices="offices" :entries="entries" @chosen="isSideOpen = false" />
+    <SideMenu :community="community" :offices="offices" :entries="entries" @chosen="chooseEntry" />
     <div v-if="isSideOpen" class="veil" @click="isSideOpen = false"></div>
     <div class="grow">
       <section class="topbar" :aria-label="say(T.bar)">

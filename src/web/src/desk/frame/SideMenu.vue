@@ -13,7 +13,7 @@ import type { MenuEntry } from './menu.ts';
 import TaskBadge from './TaskBadge.vue';
 
 defineProps<{ community: Schema<'CommunityWork'> | undefined; offices: Schema<'Me'>['offices']; entries: readonly MenuEntry[] }>();
-defineEmits<{ chosen: [] }>();
+defineEmits<{ chosen: [entry: MenuEntry] }>();
 const REHEARSAL = said('彩排，不作数。自动删除时间：', 'A rehearsal; nothing counts. It is deleted on ');
 </script>
 
@@ -28,7 +28,7 @@ const REHEARSAL = said('彩排，不作数。自动删除时间：', 'A rehearsa
     <div class="menu">
       <template v-for="(entry, index) in entries" :key="entry.name.en">
         <p v-if="entry.group && entry.group !== entries[index - 1]?.group">{{ say(entry.group) }}</p>
-        <RouterLink :to="entry.to" :aria-current="entry.lit ? 'page' : undefined" @click="$emit('chosen')">
+        <RouterLink :to="entry.to" :aria-current="entry.lit ? 'page' : undefined" @click="$emit('chosen', entry)">
           <AppIcon :icon="entry.icon" />
           <span class="grow">{{ say(entry.name) }}</span>
           <TaskBadge :count="entry.tasks" />

@@ -82,6 +82,8 @@ export interface MenuEntry extends MenuLink {
   readonly icon: IconNode;
   readonly group: Said | undefined;
   readonly tabs: readonly MenuLink[];
+  /** The id of the poll that it leads to, if that is not the one shown. */
+  readonly otherPoll: string | undefined;
 }
 
 const ALL_TABS = ENTRIES.flatMap(({ tabs }) => tabs);
@@ -135,6 +137,6 @@ export function buildMenu(view: Viewpoint): MenuEntry[] {
     const to = other ? linkTo(findTabOfTask(other), view.community, other.poll) : first.to;
     const shown = paths.includes('nominations') && view.poll?.elects === false ? said('表决事项', 'Ballot') : name;
     // 今天 lists the tasks of all entries, so a count of only its own would contradict its list.
-    return [{ name: shown, icon, group, to, lit, tasks: first.path === TODAY ? 0 : waiting.length, tabs }];
+    return [{ name: shown, icon, group, to, lit, tasks: first.path === TODAY ? 0 : waiting.length, tabs, otherPoll: other?.poll }];
   });
 }

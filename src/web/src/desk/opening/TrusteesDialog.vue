@@ -38,9 +38,10 @@ const { fields, clear } = useDraft(`trustees/${poll}`, { names: present.length >
 const given = computed(() => fields.names.map((name) => name.trim()).filter(Boolean));
 const isProposed = ask(async () => {
   const trustees = beganFrom ? (await readHandover(community, beganFrom)).trustees : undefined;
-  if (!trustees || given.value.length > 0) return false;
-  Object.assign(fields, { names: [...trustees.names], threshold: trustees.needed });
-  return true;
+  if (!trustees) return false;
+  if (given.value.length === 0) Object.assign(fields, { names: [...trustees.names], threshold: trustees.needed });
+  // The draft keeps the names when the dialog is closed.
+  return given.value.join('\n') === trustees.names.join('\n');
 });
 const candidates = ask(async () => {
   const { items } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path: { community, poll } } }));

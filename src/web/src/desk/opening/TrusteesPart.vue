@@ -59,7 +59,7 @@ const rows = computed(() =>
 const missing = computed(() => rows.value.filter(({ task }) => task).map(({ name }) => name));
 const needed = computed(() => {
   const [all, least] = [rows.value.length, board.value.threshold + rows.value.filter(({ member }) => !member).length];
-  return said(`一共 ${all} 位，开票要 ${least} 位到场。`, `${all} trustees, of whom ${least} have to come to the count.`);
+  return said(`一共 ${all} 位，开票要 ${least} 位到场。`, `Trustees: ${all}. Needed at the count: ${least}.`);
 });
 
 // The trustees work elsewhere, while the chair has them on the telephone.

@@ -215,7 +215,7 @@ export const T = {
 /** With numbers in them. */
 export const N = {
   voters: (count: number) => said(`${count} 位业主可以投票`, `${count} voters`),
-  lacking: (count: number) => said(`${count} 位业主还没有资格码`, `${count} voters have no credential yet`),
+  lacking: (count: number) => said(`${count} 位业主还没有资格码`, `Voters without a credential: ${count}`),
   slips: (count: number, delivered: number) => said(`${count} 张纸质通知单，已送到 ${delivered} 张`, `${count} slips on paper, ${delivered} delivered`),
 } satisfies Record<string, (count: number, other: number) => Said>;
 
