@@ -613,7 +613,7 @@ refusals! {
         PapersComplete => (409, "papers_complete", ["这里的业主都已经有纸质选票；要补发，请指明是哪一位业主", "All voters there have papers already; to replace one, name the voter"]),
         PaperNotIssued => (409, "paper_not_issued", ["还没有登记把纸质选票发给哪位业主；请先登记", "No voter is noted who was given this paper ballot; do that first"]),
         /// The paper was not recorded as handed over.
-        PaperNotHandedOver => (409, "paper_not_handed_over", ["没有人登记过把这张纸质选票交给业主；请送票的人先登记（在“收票台”选“交给业主的票”），再收票", "Nobody noted that the voter got this paper; whoever brought it notes that first"]),
+        PaperNotHandedOver => (409, "paper_not_handed_over", ["没有人登记过把这张纸质选票交给业主。还没截止的，请送票的人先登记（在“收票台”选“交给业主的票”），再收票。已经截止的，不能补登，也不能计入：请在“下一个信封”选“别的问题”再登记一次，记为作废，不要拆，在开箱记录的说明里写明", "Nobody noted that the voter got this paper; before the end, whoever brought it notes that first. After the end it cannot count: record it again with “another fault”, keep it sealed, and explain that in the record of the opening"]),
         /// This voter already has a mandate: a proxy, a guardian or assisted voting.
         MandateExists => (409, "mandate_exists", ["这一户已经登记过委托、监护或帮扶；要换，请先撤回原来的", "This voter has a proxy, guardian or help already; withdraw that first"]),
         /// The mandate was used or withdrawn, or the count is over.

@@ -416,6 +416,7 @@ it('an envelope that lay in a box at the end counts once both have confirmed the
   await other.getByText('两人已确认，截止以后登记了 1 个').waitFor();
   expect(await other.locator('.verdict').innerText()).toContain('截止以后留着计票');
   await inspect(other, 'sealed-box');
+  expect(await other.getByLabel('现在登记').count()).toBe(0);
   await openTab(other, '计票');
   await other.getByText('请改成打开票箱的时间').waitFor();
   // Two boxes were announced, and the service cannot know that the other one is empty.

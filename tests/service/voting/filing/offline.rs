@@ -149,6 +149,13 @@ fn a_paper_that_never_left_the_office_is_not_entered_after_the_end(server: &Serv
     desk.does(0, "hand-over", &json!({ "serial": serial })).problem(409, "wrong_state");
     desk.enters(0, serial, end - 1).ok(200);
     desk.enters(1, serial, end - 1).problem(409, "paper_not_handed_over");
+
+    // The refusal says how to record such an envelope, and that works.
+    for teller in 0..2 {
+        desk.confirms(teller, "北门", end, 1).ok(204);
+    }
+    assert!(desk.takes_from(1, "北门", serial).text.contains("选“别的问题”"));
+    assert_eq!(desk.does(1, "return", &json!({ "serial": serial, "envelope": "other", "box": "北门" })).ok(200)["fate"], "void");
 }
 
 fn the_count_waits_two_days_at_most(server: &Server) {

@@ -18,7 +18,14 @@ import MinuteField from '../parts/MinuteField.vue';
 import SheetButton from '../parts/SheetButton.vue';
 import { BOXES as T, describeSeal, SEALS } from './words.ts';
 
-const { own, boxes, acts } = defineProps<{ own: Schema<'Poll'>; boxes: Schema<'Boxes'> /** Whether a teller is looking. */; acts: boolean }>();
+const { own, boxes, returned, acts } = defineProps<{
+  own: Schema<'Poll'>;
+  boxes: Schema<'Boxes'>;
+  /** How many envelopes are recorded, from the boxes or not. */
+  returned: number;
+  /** Whether a teller is looking. */
+  acts: boolean;
+}>();
 const emit = defineEmits<{ done: []; uploaded: [] }>();
 const path = { community: own.community, poll: own.id };
 const { fields, clear } = useDraft(`boxes/${own.id}`, {
@@ -39,6 +46,7 @@ const isConfirmed = computed(
 );
 /** A box may also hold envelopes that were recorded before the end, so fewer are no cause for a warning. */
 const isEmptied = computed(() => isConfirmed.value && boxes.seals.every(({ valid, envelopes }) => valid >= envelopes));
+const unrecorded = computed(() => boxes.seals.reduce((sum, { envelopes }) => sum + envelopes, 0) - returned);
 
 const { sending, problem, wrong, key, send } = useForm();
 const record = (): Promise<void> =>
@@ -67,8 +75,9 @@ const record = (): Promise<void> =>
       <span lang="zh-CN">{{ one.place }} · {{ one.witnesses.join('、') }} {{ one.remark }}</span>
     </p>
     <p v-for="seal in boxes.seals" :key="seal.box"><strong lang="zh-CN">{{ seal.box }}</strong> {{ say(describeSeal(seal)) }}</p>
-    <div v-if="acts && boxes.takes_entries && !isEmptied" class="panel" :class="{ warn: !isConfirmed }">
-      <p>{{ say(isConfirmed ? SEALS.rest : SEALS.first) }}</p>
+    <div v-if="acts && boxes.takes_entries && !isEmptied" class="panel" :class="{ warn: !isConfirmed || unrecorded > 0 }">
+      <p v-if="unrecorded > 0">{{ say(SEALS.unrecorded(unrecorded)) }}</p>
+      <p v-else>{{ say(isConfirmed ? SEALS.rest : SEALS.first) }}</p>
       <RouterLink class="button" :to="linkTo('envelopes', own.community, own.id)">{{ say(SEALS.toDesk) }}</RouterLink>
     </div>
     <div v-if="acts || boxes.openings.length > 0" class="box-photos" :class="{ 'panel warn': boxes.photos === 0 && boxes.openings.length > 0 }">

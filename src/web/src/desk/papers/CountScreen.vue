@@ -67,7 +67,15 @@ async function refresh(): Promise<void> {
       @done="refresh"
     />
     <AskedPart v-if="ENDED.includes(own.state)" v-slot="{ value }" :asked="boxes">
-      <BoxesPart v-if="papers.balance.issued > 0 || value.takes_entries" :own="own" :boxes="value" :acts="isTeller" @done="refresh" @uploaded="boxes.again()" />
+      <BoxesPart
+        v-if="papers.balance.issued > 0 || value.takes_entries"
+        :own="own"
+        :boxes="value"
+        :returned="papers.balance.returned"
+        :acts="isTeller"
+        @done="refresh"
+        @uploaded="boxes.again()"
+      />
     </AskedPart>
     <p v-if="!ENDED.includes(own.state)" class="empty">{{ say(T.countWhen) }}</p>
     <template v-else-if="papers.balance.returned === 0 && !papers.agreed">

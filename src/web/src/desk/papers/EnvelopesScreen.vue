@@ -46,7 +46,9 @@ watch(
   (state, before) => {
     // No envelope can come back before a paper is allotted.
     handing.value ||= state === 'announced' || (state === 'open' && asked.value?.papers.balance.issued === 0);
-    if (state === 'closed' && before) void boxes.again();
+    if (state !== 'closed') return;
+    handing.value = false;
+    if (before) void boxes.again();
   },
 );
 
@@ -77,7 +79,7 @@ function record(): void {
         }}<strong>{{ say(deadline(closeOf(own) ?? '')) }}</strong></p
       >
       <div class="side-by-side">
-        <div class="field">
+        <div v-if="own.state !== 'closed'" class="field">
           <label :for="`${id}-job`">{{ say(T.job) }}</label>
           <select :id="`${id}-job`" v-model="handing">
             <option :value="false">{{ say(T.taking) }}</option>

@@ -88,8 +88,8 @@ export const T = {
   taking: said('收回的信封', 'envelopes that came back'),
   handing: said('交给业主的票', 'papers handed to owners'),
   sameHand: said(
-    '这张票记在您名下发出（没有登记交给业主的，算印票的人），要另一个人来收。如果现在是把票交给业主，请把上面的“现在登记”改成“交给业主的票”，再扫一次。',
-    'This paper is on record as handed out by you (without a record, whoever printed it counts), so another person has to take it in. If you are handing it out now, choose “papers handed to owners” above and scan it again.',
+    '这张票记在您名下发出（没有登记交给业主的，算印票的人），要另一个人来收。如果还没截止，现在是把票交给业主，请把上面的“现在登记”改成“交给业主的票”，再扫一次。',
+    'This paper is on record as handed out by you (without a record, whoever printed it counts), so another person has to take it in. If the voting has not ended and you are handing it out, choose “papers handed to owners” above and scan it again.',
   ),
   envelope: said('下一个信封', 'The next envelope is'),
   scan: said('扫信封上的码，或输入编号后按回车', 'Scan the envelope, or type its serial and press Enter'),
@@ -226,6 +226,11 @@ export const SEALS = {
     '票箱里的信封都扫过了，就在下面登记开箱。还有没扫的，请先去登记。',
     'Once every envelope in the boxes is scanned, record the opening below. Record any others first.',
   ),
+  unrecorded: (count: number) =>
+    said(
+      `票箱里至少还有 ${count} 个信封没有登记。请先去登记；登记不上的，不要拆，在下面的说明里写明。`,
+      `Envelopes from the boxes that are not recorded: at least ${count}. Record them first. Keep any that is refused sealed, and explain it in the remark.`,
+    ),
   toDesk: said('去登记票箱里的信封', 'Record the envelopes in the boxes'),
   toCount: said('信封都登记完了，去登记开箱', 'All envelopes are recorded: go on to the opening'),
 };
@@ -258,8 +263,8 @@ export const BOXES = {
   broken: said('封条有破损', 'a seal is broken'),
   remark: said('说明（有破损的必须写）', 'Remark (needed if a seal is broken)'),
   allEntered: said(
-    '所有信封都已经登记，票箱里的也登记了。登记开箱以后，再找到的信封一律作废。',
-    'All envelopes are recorded, those from the boxes too. Any that is found after this is void.',
+    '所有信封都已经登记，票箱里的也登记了；登记不上的写在了说明里。登记开箱以后，再找到的信封一律作废。',
+    'All envelopes are recorded, those from the boxes too, or explained in the remark. Any that is found after this is void.',
   ),
   record: said('登记开箱', 'Record the opening'),
   photos: said('开箱照片', 'Photos of the opening'),
