@@ -99,6 +99,8 @@ export const W = {
   expectedOn: said('投票推迟了，预计开始的日子：', 'The voting is delayed. It is expected on: '),
   wasDue: said('开始时间待定。原定的时间：', 'The start is not fixed. It was to be: '),
   opensAt: said('投票开始的时间：', 'The voting begins: '),
+  oldSlip: said('这张通知单是上一次的。又发起了一次表决，要用新的通知单再投。', 'This slip is of the earlier vote. There is a new vote, which takes a new slip.'),
+  toNewVote: said('去看新的表决', 'To the new vote'),
   countsAlready: said('这一户已经有一张选票计入：', 'A ballot of this voter counts already: '),
   countsOnPaper: said('这一户已经用纸质选票投过。计票人记下的收票时间：', 'This voter has voted on paper. A teller recorded it at: '),
   noBallot: said('到现在，没有收到您家的选票。', 'No ballot of your household has come.'),

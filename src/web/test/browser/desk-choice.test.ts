@@ -20,6 +20,7 @@ let browser: Browser;
 let program: Program;
 let first: Stage;
 let second: Stage;
+let firstSlip: string;
 beforeAll(async () => {
   [browser, program] = await Promise.all([launch(), Program.start()]);
   first = await Stage.new(program, [], [{ type: 'matter', subject: 'other_major', title: '是否授权业主委员会签约', amount: 120_000 }]);
@@ -176,7 +177,8 @@ it('the leader has only half of the people, so the chair begins a run-off', asyn
   const { names } = await readPoll(first);
 
   const voting = await openVoting(first);
-  const phone = await openSlip(browser, voting.slip(1));
+  firstSlip = voting.slip(1);
+  const phone = await openSlip(browser, firstSlip);
   await seeTitle(phone.page, /这是您家的选票/);
   await main(phone.page).click();
   await phone.page.fill('#typed', await program.code(OWNERS[0][2]));
@@ -257,6 +259,11 @@ it('the run-off keeps its two offers, and one of them is chosen', async () => {
   const { names } = await readPoll(second);
   const [green, calm] = [names.indexOf(GREEN) + 1, names.indexOf(CALM) + 1];
   const voting = await openVoting(second);
+  // Whoever scans the old slip must not think that they have voted.
+  const phone = await openSlip(browser, firstSlip);
+  expect(await phone.page.getByRole('link', { name: '去看新的表决' }).getAttribute('href')).toBe(second.page);
+  await shoot(phone.page, 'vote-old-slip');
+  await phone.context.close();
   await voting.vote(1, tick(names, GREEN));
   const { tellers, areas } = await collectPapers(second, voting, 7);
   for (const teller of tellers) await handIn(second, teller, areas, [green, green, green, green, calm, calm, 3]);

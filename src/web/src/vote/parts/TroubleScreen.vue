@@ -36,6 +36,7 @@ const hasNoBallot = computed(() => trouble.value.code === 'voting_ended' && stat
 const bad = computed(() => ['differs', 'receipt_false'].includes(trouble.value.code));
 /** Otherwise the foot leads to the public page. */
 const hasOwnWay = computed(() => Boolean(trouble.value.retry ?? trouble.value.evidence));
+const laterPoll = computed(() => state.poll?.repeated_by ?? state.poll?.run_off);
 const poll = pollOf(location.pathname);
 const trying = ref(false);
 
@@ -50,6 +51,10 @@ async function retry(): Promise<void> {
 <template>
   <p v-if="state.poll" class="soft small last" lang="zh-CN">{{ titleOf(state.poll) }}</p>
   <TitleLine :key="trouble.code">{{ say(words.title) }}</TitleLine>
+  <div v-if="laterPoll" class="panel warn">
+    <p>{{ say(W.oldSlip) }}</p>
+    <a class="button" :href="`/p/${laterPoll}`">{{ say(W.toNewVote) }}</a>
+  </div>
   <div class="panel" :class="{ bad }">
     <div role="alert">
       <p v-if="more">{{ more }}</p>
