@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::stories;
 use crate::support::election::{Election, Nominee, form, id_number, next_code, roll};
 use crate::support::server::{Person, Server};
-use crate::upkeep::tasks::read_list;
+use crate::upkeep::tasks::{find_task, read_list};
 use crate::voting::notices::{begun, encoded, filled, froze, seen};
 use crate::voting::opening::{Announced, BOARDS, TRUSTEES};
 use crate::voting::polls::{DAY, ROLL, Stage, election, matter, rfc3339, time};
@@ -70,6 +70,22 @@ fn the_proposed_days_allow_for_late_posting_and_the_earliest_are_warned_of(serve
     assert_eq!(list_warnings(&road(&stage)), [""; 0]);
     assert_eq!(stage.period("notice")["lacks_photos"], false);
     assert!(time(stage.period("notice")["ends"].as_str().unwrap()) <= time(now["proposed_voting"]["opens"].as_str().unwrap()));
+}
+
+fn the_first_step_says_that_the_group_will_run_out_of_time(server: &Server) {
+    let stage = Stage::new(server, &[matter("换物业")]);
+    let path = &stage.community;
+    stage.chair.takes(path.rsplit('/').next().unwrap(), ROLL.as_bytes());
+    let is_warned = |days_ago: i64| {
+        let formed = &rfc3339(stage.now() - days_ago * DAY)[..10];
+        let estate = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "jilin-changchun", "group_formed_on": formed });
+        stage.chair.put(path, &stage.chair.get(path).etag(), &estate).ok(200);
+        if days_ago == 0 {
+            post(&stage.chair, &freeze(&stage.chair, &stage.poll, "group_formed"), &BOARDS);
+        }
+        find_task(&read_list(&stage.chair, &stage.community), "publish_roll")["details"].to_string().contains("筹备期限")
+    };
+    assert_eq!([0, 80].map(is_warned), [false, true]);
 }
 
 fn a_missed_notice_and_an_overlap_stay_in_sight_up_to_the_filing(server: &Server) {
@@ -194,6 +210,7 @@ fn the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice(server: &Ser
 stories!(
     the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice,
     the_proposed_days_allow_for_late_posting_and_the_earliest_are_warned_of,
+    the_first_step_says_that_the_group_will_run_out_of_time,
     a_missed_notice_and_an_overlap_stay_in_sight_up_to_the_filing,
     nominations_have_a_deadline_and_namesakes_are_pointed_out
 );

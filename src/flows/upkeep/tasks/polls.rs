@@ -134,6 +134,7 @@ pub(super) fn list_poll_tasks(
             if lacks_deliveries && poll.phase() == Phase::Closed {
                 task.details.push(DELIVERIES_FIRST.map(str::to_owned));
             }
+            task.details.extend(road::describe_group_limit(&facts));
             tasks.push(task);
         }
     }

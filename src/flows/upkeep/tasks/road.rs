@@ -4,6 +4,8 @@ use jiff::civil::Date;
 
 use crate::assembly::course::{CourseRefusal, LegalPeriod, Phase};
 use crate::assembly::duties::Duty;
+use crate::assembly::finding::Finding;
+use crate::assembly::plan::Planner;
 use crate::election::language::Text;
 use crate::election::package::Scope;
 use crate::flows::accounts::roles::Role;
@@ -45,6 +47,17 @@ pub(super) fn list_road_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
         Phase::Published | Phase::Final => list_result_tasks(ctx, facts)?,
         Phase::Filed | Phase::Cancelled => Vec::new(),
     })
+}
+
+/// Says that the planned voting ends after the preparatory group's time. At the announcement it is late to ask for more.
+pub(super) fn describe_group_limit(facts: &PollFacts<'_>) -> Option<Text<String>> {
+    let history = facts.history.as_ref().filter(|history| history.voting.is_none())?;
+    let planner = Planner::new(facts.poll.rules.rules());
+    let limit = planner.group_limit(history.formed?).ok()?;
+    let last_day = planner.plan(history).ok()?.into_iter().find(|stage| stage.phase == Phase::Open)?.until?;
+    let [zh, en] = Finding::GroupLimit(limit).words();
+    (last_day > limit)
+        .then(|| [format!("照现在的日程，{zh}，请先问街道能否延长。"), format!("{en}. Ask the street office for more time.")])
 }
 
 fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
