@@ -218,8 +218,8 @@ export const T = {
     'You opened a copy from before you signed. Use it for this one record and nothing else.',
   ),
   unlocked: said(
-    '一次表决只签一次名。第一次签，请往下做；如果您已经签过，又有人请您再签，请停下，告诉街道、社区。',
-    'You sign only once in a vote. If this is the first time, go on. If you have signed and are asked again, stop and tell the subdistrict office.',
+    '一次表决只签一次名。第一次签，请往下做；如果这次表决您已经签过，又有人请您再签，请停下，告诉街道、社区。',
+    'You sign only once in a vote. If this is the first time, go on. If you have signed in this vote and are asked again, stop and tell the subdistrict office.',
   ),
   needBoard: said(
     '这是刚做钥匙时的文件或备份纸。请向负责人要一份最新的文件放进来，就能接着做。',

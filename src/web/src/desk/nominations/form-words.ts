@@ -27,7 +27,7 @@ export const T = {
   room: said('房号', 'Flat'),
   phone: said('手机号（可不填）', 'Phone (optional)'),
   notOnRoll: said(
-    '名册上这一户没有这个人。请核对姓名和房号；同一户有两个同名的人，请在下面填证件号码。',
+    '名册上这一户没有这个人。请核对姓名和房号；如果同一户有两个同名的人，请在下面填证件号码。',
     'The roll has nobody of this name in this flat. Compare both with the paper; if two people there have the same name, enter the ID number below.',
   ),
   rare: said('同一户有同名的人，或者姓氏少见', 'Two people of the same name, or an unusual surname'),

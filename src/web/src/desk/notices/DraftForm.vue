@@ -217,6 +217,7 @@ const discard = (): Promise<void> =>
       <h2 v-if="isUnfilled">{{ say(T.fillFirst) }}</h2>
       <h2 v-else-if="isFaulty" class="is-warn">{{ say(T.incomplete) }}</h2>
       <h2 v-else-if="doubts.length > 0" class="is-warn">{{ say(T.doubtful) }}</h2>
+      <h2 v-else-if="saved.value.warnings.length > 0" class="is-warn">{{ say(T.warned) }}</h2>
       <h2 v-else class="is-good">✓ {{ say(T.filled) }}</h2>
       <p v-if="gaps.length > 0" class="soft">{{ say(T.draftNote) }}</p>
       <StaleNote v-if="theirs" :theirs="listLines(theirs.fields.parts, theirs.fields)" :mine="listLines(parts, fields)" @take="take" />

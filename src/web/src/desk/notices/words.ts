@@ -44,6 +44,7 @@ export const T = {
   discarded: said('草稿已经删掉', 'The draft is discarded'),
   check: said('写好了，定稿', 'It is ready: make it final'),
   chairOnly: said('写好以后，请组长来定稿。', 'When it is ready, the chair makes it final.'),
+  warned: said('请先看下面的提醒', 'Please read the warning below first'),
   doubtful: said('有一处像是写错了，请核对', 'Something looks mistyped; please check it'),
   incomplete: said('还不能定稿：请改标出来的地方。', 'It cannot become final yet: see what is marked.'),
 

@@ -62,6 +62,7 @@ const PERIOD_OF: Partial<Record<Phase, string>> = {
   roll_published: 'roll',
   candidates_published: 'candidates',
   announced: 'notice',
+  open: 'vote_window',
   published: 'result_comment',
 };
 

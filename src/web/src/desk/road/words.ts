@@ -252,7 +252,10 @@ export const NEXT = {
   nothingToFile: said('不用备案。', 'There is nothing to file.'),
   isRepeated: said('已经重新发起了一次表决。', 'A new vote has been begun.'),
   startDelayed: said('投票不会自动开始，要等负责人来开始。', 'The voting will not begin by itself; the chair has to begin it.'),
-  opensByItself: said('到时间投票会自动开始。', 'The voting begins by itself at its time.'),
+  opensByItself: said(
+    '到时间投票会自动开始。那天还要写好、贴出《投票开始公告》。',
+    'The voting begins by itself at its time. Its notice is to be written and hung that day.',
+  ),
   voting: said('业主正在投票', 'Voting is open'),
   auditLater: said('计票完成以后，可以核对全部记录。', 'Once the count is done, the whole record can be checked.'),
   envelopes: said('收到纸质选票，请随时登记', 'Take in paper ballots as they come'),
