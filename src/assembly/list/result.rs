@@ -28,7 +28,8 @@ pub(crate) fn write_result(
         let options =
             question.options.iter().zip(&sums.options).map(|(option, sum)| format!("“{option}” {}", spell_chinese(*sum)));
         let skipped = (sums.skipped.people > 0).then(|| format!("没有选的 {}", spell_chinese(sums.skipped)));
-        lines.push(format!("“{}”：{}。", question.label(), options.chain(skipped).collect::<Vec<_>>().join("；")));
+        lines.push(format!("“{}”：", question.label()));
+        lines.extend(options.chain(skipped));
     }
     if content.questions.iter().any(|question| question.allows_several) {
         lines.push("可多选的题，一位业主选了几项就在每一项里各算一次，各项相加可能多于答复的人数和面积。".to_owned());
