@@ -172,7 +172,7 @@ pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today
         stage_count,
         tag: match phase {
             Phase::Open if day.is_some() => note.clone(),
-            _ if has_lapsed => ["过期未投票", "never began"].map(str::to_owned),
+            _ if has_lapsed => ["过期未举行", "never began"].map(str::to_owned),
             _ => tag.map(str::to_owned),
         },
         note,

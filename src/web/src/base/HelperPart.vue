@@ -5,10 +5,10 @@ import type { components } from '../api/types.ts';
 import { said } from '../audit/said.ts';
 import { lang, say } from './lang.ts';
 
-const { poll } = defineProps<{ poll: { readonly state: string; readonly contact?: components['schemas']['PollContact'] | undefined } | undefined }>();
+const { poll } = defineProps<{ poll: { readonly state: string; readonly never_began?: boolean; readonly contact?: components['schemas']['PollContact'] | undefined } | undefined }>();
 const contact = computed(() => (poll?.state === 'final' || poll?.state === 'filed' ? undefined : poll?.contact));
 const dialled = computed(() => contact.value?.phone.replace(/[^+\d]/g, ''));
-const boxes = computed(() => (poll?.state === 'cancelled' ? '' : contact.value?.boxes?.join(lang.value === 'zh' ? '、' : ', ')));
+const boxes = computed(() => (poll?.state === 'cancelled' || poll?.never_began ? '' : contact.value?.boxes?.join(lang.value === 'zh' ? '、' : ', ')));
 const W = {
   helper: said('找谁帮忙：', 'Who helps: '),
   call: said('打电话', 'Call'),

@@ -100,7 +100,7 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
       <p v-if="result.value">{{ say(meaning) }}</p>
     </FoldPart>
     <HelperPart :poll="poll" />
-    <p v-if="!isCancelled && !reached(poll, 'closed')" class="small soft">{{ say(W.help) }}</p>
+    <p v-if="!isCancelled && !poll.never_began && !reached(poll, 'closed')" class="small soft">{{ say(W.help) }}</p>
   </div>
 
   <nav v-if="offers.buttons.length > 0" class="foot" :class="{ two: offers.buttons.length > 1 }" :aria-label="say(W.whatNow)">
