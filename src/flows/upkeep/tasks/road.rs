@@ -192,9 +192,11 @@ fn describe_last_start(poll: &Poll, now: Millis) -> Option<Text<String>> {
     let min = rules.vote_window_days.value.min;
     if last_start < now {
         return Some([
-            format!("剩下的时间不到规定的 {min} 天：仍要开始的，须公开写明理由；也可以在“进度”的“退回或取消”里取消，重新发起。"),
             format!(
-                "Less than the required {min} days are left. To begin needs a public reason; you can also cancel under Progress, and begin again."
+                "剩下的时间不到规定的 {min} 天：仍要开始的，须公开写明理由；也可以取消，重新发起：到“进度”，在最上面选好这次表决，再点“退回或取消”。"
+            ),
+            format!(
+                "Less than the required {min} days are left. To begin needs a public reason; you can also choose this vote under Progress, cancel it and begin again."
             ),
         ]);
     }

@@ -214,6 +214,12 @@ it('the menu follows its badge into the other vote, and says so', async () => {
   await goTo(page, '今天');
   await page.locator(`.menu a[href$="/p/${renewal.poll}/opening"]`).click();
   await page.getByText(/已切换到《.*续聘物业公司/).waitFor();
+  await button(page, /^指定/).click();
+  await page
+    .getByRole('dialog')
+    .getByText(/续聘物业公司》/)
+    .waitFor();
+  await shoot(page, 'desk-dialog-subject');
   await close();
 });
 

@@ -1,12 +1,13 @@
 <script setup lang="ts">
 /** What surrounds every screen: the side with the menu, the top bar, and the head with the tabs of the entry that is open. */
 import { CircleQuestionMark, ExternalLink, Menu } from 'lucide';
-import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, provide, ref, useTemplateRef, watch } from 'vue';
 import { RouterLink, useRoute } from 'vue-router';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { service } from '../../base/service.ts';
+import { DIALOG_SUBJECT } from '../parts/dialog-subject.ts';
 import type { Screen } from '../screen.ts';
 import { ESTATE_TABS } from '../screens.ts';
 import { session } from '../session.ts';
@@ -32,6 +33,11 @@ const shownPoll = useShownPoll();
 const community = computed(() => (offices.value ? undefined : place.value));
 watch(community, (shown) => (service.community = shown?.community ?? ''), { immediate: true });
 const poll = computed(() => (offices.value ? undefined : shownPoll.value));
+const hasOtherPoll = computed(() => community.value?.polls.some((other) => other.poll !== poll.value?.id));
+provide(
+  DIALOG_SUBJECT,
+  computed(() => (screen.value?.of === 'poll' && hasOtherPoll.value ? poll.value?.title : undefined)),
+);
 /** On the screens that are about the whole estate, the top bar names its committee instead of one poll. */
 const committee = computed(() => {
   const isOfEstate = screen.value ? ESTATE_TABS.includes(screen.value.path.split('/')[0] ?? '') : !isAboutOnePoll(community.value);

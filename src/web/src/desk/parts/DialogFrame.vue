@@ -1,10 +1,11 @@
 <script setup lang="ts">
 /** A dialog over the page. Its head stays in sight, and so does its foot: the `.actions` at the end of its content. */
 import { X, type IconNode } from 'lucide';
-import { onBeforeUnmount, onMounted, useId, useTemplateRef } from 'vue';
+import { inject, onBeforeUnmount, onMounted, useId, useTemplateRef } from 'vue';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { W } from '../words.ts';
+import { DIALOG_SUBJECT } from './dialog-subject.ts';
 import { openModal } from './modal.ts';
 import WaitLine from './WaitLine.vue';
 
@@ -21,6 +22,7 @@ const { heading, stays = false } = defineProps<{
 const emit = defineEmits<{ close: [] }>();
 const dialog = useTemplateRef<HTMLDialogElement>('dialog');
 const id = useId();
+const subject = inject(DIALOG_SUBJECT, undefined);
 
 let close: (() => void) | undefined;
 onMounted(() => (close = dialog.value ? openModal(dialog.value) : undefined));
@@ -40,6 +42,7 @@ function cancel(event: Event): void {
       <span v-if="icon" class="tile good"><AppIcon :icon="icon" /></span>
       <div class="grow">
         <h2 :id="id">{{ heading }}</h2>
+        <b v-if="subject" lang="zh-CN">《{{ subject }}》</b>
         <p v-if="hint" class="hint">{{ hint }}</p>
       </div>
       <button v-if="!stays" type="button" class="tool" :aria-label="say(W.close)" :title="say(W.close)" @click="$emit('close')"><AppIcon :icon="X" /></button>
