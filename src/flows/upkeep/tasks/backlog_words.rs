@@ -247,8 +247,8 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             TELLER,
             Stakes::Vote,
             Wording {
-                title: ["票箱里的信封等您登记", "The envelopes in the boxes wait to be recorded"],
-                hint: ["登记完，再登记开箱、计票", "Then record the opening, and count"],
+                title: ["登记完票箱里的信封，再登记开箱", "Record the envelopes in the boxes, then the opening"],
+                hint: ["登记开箱以后才能计票", "The count waits for that"],
                 button: ["去登记", "Record"],
                 screen: Screen::Poll("envelopes"),
             },

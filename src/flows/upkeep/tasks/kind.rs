@@ -39,6 +39,7 @@ pub(crate) enum Errand {
     DecideOpening,
     NameTellers,
     PrintPapers,
+    SealBoxes,
     RemindVoters,
     ExtendVoting,
     FinishCount,

@@ -2,11 +2,12 @@
 
 use crate::assembly::course::Phase;
 use crate::flows::accounts::roles::Role;
+use crate::flows::upkeep::tasks::days::count_days;
 use crate::flows::upkeep::tasks::poll_words as words;
 use crate::flows::upkeep::tasks::polls::{PollFacts, find_readiness_day, urge_during_voting};
 use crate::flows::upkeep::tasks::task::Task;
 use crate::flows::voting::filing;
-use crate::flows::voting::polls::Poll;
+use crate::flows::voting::polls::{Poll, local_day};
 use crate::flows::{Context, Result, Right};
 use crate::store::Millis;
 use crate::store::voting::{opening, paper};
@@ -25,12 +26,23 @@ pub(super) fn find_paper_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
     Ok(find_readiness_day(poll)?.filter(|_| is_due).map(|day| urge_during_voting(task.with_due(Some(day)), poll)))
 }
 
+/// On the voting's last day and its eve. Afterwards no hand-over can be recorded, and such a paper is lost.
+pub(super) fn find_sealing_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+    let (poll, id) = (facts.poll, &facts.poll.row.id);
+    let Some(ends) = poll.course.ends().filter(|ends| poll.phase() == Phase::Open && ctx.now < *ends) else { return Ok(None) };
+    let last_day = local_day(poll, ends.saturating_sub(1))?;
+    let is_due = count_days(facts.today, last_day) <= 1
+        && facts.counted.access.is_appointed(ctx, id, &[Role::Teller])?
+        && paper::count(ctx.conn, id)? > 0;
+    Ok(is_due.then(|| words::SEAL_BOXES.build().with_due(Some(last_day))))
+}
+
 /// The end of the envelopes' entry is no day to wait for, since the count stands still until then. So it is no task's date.
 pub(super) fn warn_of_envelopes(mut task: Task, poll: &Poll, until: Millis) -> Task {
     if let Ok([zh, en]) = poll.rules.rules().calendar.value.end_in_words(until) {
         task.details.push([
-            format!("票箱里的信封请现在就登记；到 {zh} 还没有登记的，不再计入。"),
-            format!("The envelopes in the boxes should be recorded now. Those that are not by {en} do not count."),
+            format!("票箱里还有信封没登记的，请现在就登记；到 {zh} 还没有登记的，不再计入。"),
+            format!("Record any envelopes that are left in the boxes now. Those that are not by {en} do not count."),
         ]);
     }
     task

@@ -310,6 +310,22 @@ pub(super) const PRINT_PAPERS: Template = Template {
     },
 };
 
+pub(super) const SEAL_BOXES: Template = Template {
+    kind: TaskKind::Errand(Errand::SealBoxes),
+    area: Area::Poll,
+    roles: TELLER,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["核对交给业主的票，截止时两人封箱", "Check the hand-overs, and seal the boxes at the end"],
+        hint: [
+            "交出去了却显示“还没交给业主”的，请到“收票台”补登；截止以后不能补，票就不能计入",
+            "Record any missing hand-over at the envelope desk. After the end that paper cannot count",
+        ],
+        button: ["看每一张票", "See the papers"],
+        screen: Screen::Poll("papers"),
+    },
+};
+
 /// Only a suggestion, because it may be that no owner wants paper.
 pub(super) const ASK_FOR_PAPERS: Template = Template {
     kind: TaskKind::Errand(Errand::PrintPapers),

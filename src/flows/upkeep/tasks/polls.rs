@@ -141,6 +141,7 @@ pub(super) fn list_poll_tasks(
     if tasks.iter().all(|task| task.kind != words::NAME_TELLERS.kind) {
         tasks.extend(papers::find_paper_task(ctx, &facts)?);
     }
+    tasks.extend(papers::find_sealing_task(ctx, &facts)?);
     tasks.extend(papers::find_box_photo_task(ctx, &facts)?);
 
     if let Some(task) = tasks.iter_mut().find(|task| task.stakes == Stakes::Vote) {

@@ -57,7 +57,7 @@ export const MEANING: Readonly<Record<Stop, Said>> = {
   candidates_published: said('候选人名单已经公布。有不同意见，现在可以提出。', 'The candidates are published. If you object to one, say so now.'),
   announced: said('投票通知单会送到您家，请留好。也可以要纸质选票。', 'A slip to vote with will be brought to your door; please keep it. A paper ballot can be had as well.'),
   open: said('正在投票。请用送到您家的投票通知单投票；也可以投纸质选票。', 'People are voting. Vote with the slip that was brought to you, or on paper.'),
-  closed: said('投票已经截止，不再收票。结果会在这里公布。', 'The voting has ended, no ballot is taken any more. The result will be published here.'),
+  closed: said('投票已经截止，不再收票。票箱里按时投的票，登记以后才算进人数。结果会在这里公布。', 'The voting has ended, no ballot is taken any more. Ballots in the boxes add to the turnout once they are recorded. The result will be published here.'),
   counted: said('票已经数完，结果即将公布。', 'The ballots are counted; the result is about to be published.'),
   published: said('结果已经公布。有不同意见，公示期内可以提出。', 'The result is published. Whoever objects can say so while it hangs out.'),
   final: said('公示期已过，结果已经生效。', 'The time to object is over, and the result is final.'),

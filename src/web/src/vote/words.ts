@@ -103,10 +103,10 @@ export const W = {
   toNewVote: said('去看新的表决', 'To the new vote'),
   countsAlready: said('这一户已经有一张选票计入：', 'A ballot of this voter counts already: '),
   countsOnPaper: said('这一户已经用纸质选票投过。计票人记下的收票时间：', 'This voter has voted on paper. A teller recorded it at: '),
-  noBallot: said('到现在，没有收到您家的选票。', 'No ballot of your household has come.'),
+  noBallot: said('到现在，您家没有选票计入。', 'No ballot of your household counts so far.'),
   noBallotHint: said(
-    '交了纸质选票的，计票人登记以后才显示。用手机投过的，请带着回执找工作人员。',
-    'A paper ballot shows once the tellers have entered it. If you voted by phone, take your receipt to the staff.',
+    '交了纸质选票的，可能还没登记，也可能被记为作废：请马上问工作人员。用手机投过的，请带着回执找工作人员。',
+    'A paper ballot may not be entered yet, or be recorded as void: ask the staff now. If you voted by phone, take your receipt to the staff.',
   ),
   soon: said('请大约等', 'Wait about'),
   minutes: said('分钟。', 'minutes.'),

@@ -413,7 +413,7 @@ it('an envelope that lay in a box at the end counts once both have confirmed the
   await presses(other, '我是另一位，确认无误');
   await other.getByLabel('从哪个票箱取出的').waitFor();
   await types(other, serials.slice(5, 6));
-  await other.getByText('两人已确认，截止以后登记了 1 个').waitFor();
+  await other.getByText('两人已确认，截止以后计入 1 个').waitFor();
   expect(await other.locator('.verdict').innerText()).toContain('截止以后留着计票');
   await inspect(other, 'sealed-box');
   expect(await other.getByLabel('现在登记').count()).toBe(0);

@@ -331,7 +331,7 @@ async function emptyBox(election: Election, [one, other]: readonly [Person, Pers
   await presses(page, '我是另一位，确认无误');
   await page.getByLabel('从哪个票箱取出的').waitFor();
   await page.keyboard.type(`${serial}\n`);
-  await page.getByText('两人已确认，截止以后登记了 1 个').waitFor();
+  await page.getByText('两人已确认，截止以后计入 1 个').waitFor();
   await openTab(page, '计票');
   await page.getByLabel('开箱地点').fill('社区服务站');
   await page.getByLabel(/^见证人/).fill('街道赵书记\n业主孙红梅');

@@ -451,7 +451,7 @@ it('closed: nobody votes any more, and whoever has a ballot there may still deny
   await voting.end();
   await see(browser, voting.slip(6), /投票已经截止/, 'vote-closed', async ({ page }) => {
     expect(await page.getByRole('button', { name: /我没投过|我要纸质选票/ }).count()).toBe(0);
-    expect(await page.innerText('[role=alert]')).toContain('没有收到您家的选票');
+    expect(await page.innerText('[role=alert]')).toContain('您家没有选票计入');
     expect(await page.locator('main a', { hasText: '看公开页' }).getAttribute('href')).toBe(stage.page);
   });
   await see(browser, voting.slip(1), /投票已经截止/, 'vote-closed-voted', async ({ page }) => {

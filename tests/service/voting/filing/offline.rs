@@ -5,7 +5,8 @@ use yepiao::election::record::RecordStage;
 
 use super::{refused_at, with};
 use crate::stories;
-use crate::support::server::{Answer, Server};
+use crate::support::server::{Answer, PASSWORD, Server};
+use crate::upkeep::tasks::{list_kinds, read_list};
 use crate::voting::paper::{Desk, tally, weight};
 use crate::voting::polls::{rfc3339, time};
 
@@ -158,6 +159,19 @@ fn a_paper_that_never_left_the_office_is_not_entered_after_the_end(server: &Serv
     assert_eq!(desk.does(1, "return", &json!({ "serial": serial, "envelope": "other", "box": "北门" })).ok(200)["fate"], "void");
 }
 
+fn tellers_are_reminded_of_hand_overs_while_they_can_record_them(server: &Server) {
+    let mut desk = Desk::new(server, 3, &[], 1);
+    let is_reminded =
+        |desk: &Desk<'_>| list_kinds(&read_list(&desk.tellers[0], &desk.open.poll.community)).contains(&"seal_boxes");
+    assert!(!is_reminded(&desk));
+    let end = time(desk.open.poll.chair.get(&desk.open.poll.path).ok(200)["meeting"]["closes"].as_str().unwrap());
+    desk.open.poll.wait(server, u32::try_from((end - server.now().as_millisecond()) / 1000 - 3600).unwrap());
+    desk.tellers[0] = server.signs_in(&desk.tellers[0].login, PASSWORD);
+    assert!(is_reminded(&desk));
+    desk.has_just_ended();
+    assert!(!is_reminded(&desk));
+}
+
 fn the_count_waits_two_days_at_most(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 1);
     let serial = desk.gives(0);
@@ -206,6 +220,7 @@ stories!(
     the_count_waits_for_no_box_when_every_paper_is_back,
     an_envelope_that_came_in_time_counts_when_two_enter_it_later,
     a_paper_that_never_left_the_office_is_not_entered_after_the_end,
+    tellers_are_reminded_of_hand_overs_while_they_can_record_them,
     the_count_waits_two_days_at_most,
     a_poll_can_be_cancelled_while_it_waits_for_envelopes
 );

@@ -238,9 +238,12 @@ export const SEALS = {
 export function describeSeal({ sealed_at: sealed, envelopes, tellers, valid }: Schema<'BoxSeal'>): Said {
   const state =
     tellers.length > 1
-      ? said(`两人已确认，截止以后登记了 ${valid} 个`, `confirmed by two; ${valid} recorded after the end`)
+      ? said(`两人已确认，截止以后计入 ${valid} 个`, `confirmed by two; ${valid} accepted after the end`)
       : said('等另一位计票人确认', 'waits for the other teller');
-  const earlier = tellers.length > 1 && valid < envelopes ? said('；截止以前登记过的照样算数', '; those recorded before it count too') : said('', '');
+  const earlier =
+    tellers.length > 1 && valid < envelopes
+      ? said('（不含作废的、重复的；如有截止以前登记过的，照样算数）', ' (without void ones and duplicates; any recorded before it count too)')
+      : said('', '');
   return said(
     `${moment(sealed).zh} 封箱，${envelopes} 个信封。${state.zh}${earlier.zh}`,
     `sealed ${moment(sealed).en} with ${envelopes} envelope${envelopes === 1 ? '' : 's'}: ${state.en}${earlier.en}`,

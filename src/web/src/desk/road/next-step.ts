@@ -120,6 +120,8 @@ function addToTask({ kind, poll, days_left: daysLeft }: Task, roles: readonly Ro
     case 'deliveries':
     case 'door_wishes':
       return { lines: [], ways: toDoors };
+    case 'seal_boxes':
+      return { lines: [], ways: [{ name: NEXT.toEnvelopes, path: 'envelopes' }] };
     case 'envelopes':
       return { lines: [NEXT.emptyBoxesHow], ways: [{ name: NEXT.toOpening, path: 'count' }] };
     case 'finish_count':

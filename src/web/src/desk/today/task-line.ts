@@ -50,7 +50,7 @@ const KIND_ICONS: readonly (readonly [IconNode, readonly string[]])[] = [
   [LockKeyhole, ['name_trustees', 'lock_voters', 'make_credentials', 'make_keys', 'lock_opening', 'finish_count']],
   [Send, ['deliveries', 'remind_voters']],
   [Mail, ['voter_requests', 'door_wishes', 'envelopes']],
-  [Stamp, ['paper_seal']],
+  [Stamp, ['seal_boxes', 'paper_seal']],
   [Landmark, ['file_result', 'report_decision', 'record_answer', 'correct_filing', 'record_filing', 'file_change']],
   [KeyRound, ['return_papers', 'hand_over']],
 ];

@@ -138,7 +138,9 @@ fn add_paper_count(ctx: &mut Context<'_>, source: &SheetContext<'_>, report: &mu
         let fate = if u32::try_from(valid) == Ok(envelopes) {
             format!("计入 {valid} 个")
         } else {
-            format!("其中 {valid} 个是从箱里取出时登记的，有效；截止以前登记过的不再登记，已经算在下面的合计里")
+            format!(
+                "其中 {valid} 个是从箱里取出时登记的，有效；这个数不含作废的、重复的和截止以前登记过的，登记过的都算在下面的合计里"
+            )
         };
         report.add_text(format!("票箱“{name}”于{time}封箱，内有信封 {envelopes} 个，{fate}。{tellers}{status_text}。"));
     }
