@@ -197,3 +197,8 @@ it('the forecast goes by the last three whole days, never by the first, and ends
 it('a date has its year only if that is not this year in Beijing', () => {
   expect(['2026-12-31T15:59:00Z', '2026-12-31T16:00:00Z'].map((time) => day(time).zh)).toEqual(['2026年12月31日', '1月1日']);
 });
+
+it('the timeline takes the first day of voting from its period, as the calendar does', () => {
+  const began = '2027-02-20T01:00:00Z';
+  expect(findPeriodStart(at({ state: 'open' }, [{ period: 'vote_window', began }]).poll, 'open')).toBe(began);
+});

@@ -361,3 +361,20 @@ itOn('SQLite', 'the doors of an estate beyond the first page of an account are o
   const door = track(await takePhone(browser, program, operator));
   await door.getByText(SURVEY.title).waitFor();
 });
+
+itOn('SQLite', 'an answer that comes after the end is not said to be kept', async (program) => {
+  const estate = await Estate.create(program);
+  const { id } = await publishList(estate, SURVEY);
+  const [phone, owner] = [await scanPoster(program, estate), estate.findOwner('3', '101')];
+  await follow(phone, SURVEY.title);
+  await phone.getByLabel('路灯').check();
+  await phone.getByLabel('不愿意').check();
+  await tap(phone, TO_IDENTITY);
+  await proveOwner(phone, program, owner);
+  const send = phone.getByRole('button', { name: `以${owner.name}的名义提交` });
+  await send.waitFor();
+  await estate.chair.ok('POST', `${estate.path}/lists/${id}/close`);
+  await send.click();
+  await phone.getByRole('alert').getByText('这一步没有办成').waitFor();
+  expect(await phone.locator('main').innerText()).not.toContain('内容还在');
+});

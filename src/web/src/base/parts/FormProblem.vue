@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Why the service refused a form. Fields that are wrong show their own message; what none of them shows stands here. */
-import { nextTick, shallowRef, watch } from 'vue';
+import { nextTick, shallowRef, useTemplateRef, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { nextStep, type Refused } from '../api.ts';
 import { say } from '../lang.ts';
@@ -8,8 +8,11 @@ import { W } from '../words.ts';
 
 const { problem } = defineProps<{ problem: Refused | undefined }>();
 const NOT_SENT = said('还没有提交成功，您填的内容还在。', 'It was not taken yet; what you wrote is still here.');
+const FAILED = said('这一步没有办成。', 'That did not work.');
 const FIELDS = said('请改一下标出来的地方，再提交一次。', 'Please correct what is marked and send it again.');
 
+/** Beside a lone button, or after the form has gone, no input is left to speak of. */
+const panel = useTemplateRef<HTMLElement>('panel');
 const unmarked = shallowRef<readonly string[]>([]);
 watch(
   () => problem,
@@ -27,10 +30,10 @@ watch(
 
 <template>
   <p v-if="problem?.code === 'outside_extent'" class="panel warn" role="alert" tabindex="-1">{{ problem.message }}</p>
-  <div v-else-if="problem" class="panel bad" role="alert" tabindex="-1">
+  <div v-else-if="problem" ref="panel" class="panel bad" role="alert" tabindex="-1">
     <p><span aria-hidden="true">✗ </span>{{ problem.message }}</p>
     <p v-for="detail in unmarked" :key="detail"><b>{{ detail }}</b></p>
-    <p>{{ say(NOT_SENT) }} {{ say(problem.fields.length > 0 ? FIELDS : nextStep(problem)) }}</p>
+    <p>{{ say(panel?.closest('form') ? NOT_SENT : FAILED) }} {{ say(problem.fields.length > 0 ? FIELDS : nextStep(problem)) }}</p>
     <p v-if="problem.number && problem.status >= 500" class="small">{{ say(W.helpNumber) }}<code>{{ problem.number }}</code></p>
   </div>
 </template>
