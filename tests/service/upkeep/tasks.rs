@@ -427,7 +427,10 @@ fn a_list_is_named_during_its_late_entry_and_for_a_week_after_its_end(server: &S
     let survey = json!({ "purpose": "opinion", "title": "充电棚", "days": 7, "questions": [{ "text": "建在哪里", "options": ["东门", "西门"] }] });
     let id = chair.post(&lists, &survey).ok(201)["id"].as_str().unwrap().to_owned();
     chair.request("POST", &format!("{lists}/{id}/publish")).send().ok(200);
-    wait_days(server, &mut chair, 8);
+    for (days, is_ending) in [(1, false), (4, true), (3, false)] {
+        wait_days(server, &mut chair, days);
+        assert_eq!(read_list(&chair, &community).to_string().contains("list_ending"), is_ending);
+    }
     let late = find_task(&read_list(&chair, &community), "lists_to_close").clone();
     assert_eq!(
         (&late["title"]["zh"], &late["screen"]),

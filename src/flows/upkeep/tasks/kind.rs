@@ -59,6 +59,7 @@ pub(crate) enum Errand {
     TermEnded,
     InviteCaretaker,
     Rehearsal,
+    ListEnding,
     ListEnded,
 }
 

@@ -1,10 +1,14 @@
-//! The tasks of the named lists that are past their deadline.
+//! The tasks of the named lists that are near or past their deadline.
+
+use jiff::civil::Date;
 
 use crate::election::time::DAY_MS;
 use crate::flows::accounts::communities;
 use crate::flows::governance::lists::NamedList;
 use crate::flows::upkeep::tasks::BacklogKind;
+use crate::flows::upkeep::tasks::days::count_days;
 use crate::flows::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::flows::upkeep::tasks::running::RunningList;
 use crate::flows::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
 use crate::flows::{Context, Result};
 use crate::store::Millis;
@@ -13,6 +17,22 @@ use crate::store::upkeep::task as rows;
 
 /// How long the end of a list is news, in milliseconds.
 const NEWS_MS: Millis = 7 * DAY_MS;
+/// On so many last days of a list, the staff are told to look at its turnout.
+const REMINDER_DAYS: i64 = 4;
+
+/// Only a suggestion, because whether enough have answered is known only by opening every line.
+const REMIND_OWNERS: Template = Template {
+    kind: TaskKind::Errand(Errand::ListEnding),
+    area: Area::List,
+    roles: GROUP,
+    stakes: Stakes::Nothing,
+    wording: Wording {
+        title: ["《{}》快截止了", "It ends soon: {}"],
+        hint: ["看看填的人够不够；不够的，请提醒业主", "See whether enough have answered, and remind the owners if not"],
+        button: ["看进展", "See the turnout"],
+        screen: Screen::Estate("lists/ID"),
+    },
+};
 
 const ENTER_LATE_LINES: Template = Template {
     kind: TaskKind::Backlog(BacklogKind::ListsToClose),
@@ -42,6 +62,11 @@ const SEE_RESULT: Template = Template {
         screen: Screen::Estate("lists/ID"),
     },
 };
+
+pub(super) fn find_reminder(list: &RunningList, today: Date) -> Option<Task> {
+    let last_day = list.last_day.filter(|day| count_days(today, *day) < REMINDER_DAYS)?;
+    Some(REMIND_OWNERS.build().with_due(Some(last_day)).with_name(&list.title).with_subject(&list.id))
+}
 
 pub(super) fn list_tasks_after_deadline(ctx: &mut Context<'_>, community: &Community) -> Result<Vec<Task>> {
     let mut tasks = Vec::new();

@@ -113,8 +113,10 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
     running_polls.sort_by_key(|poll| !matches!(poll.phase, Phase::Open | Phase::Closed | Phase::Counted));
     let cancelled = if oversees { cancellations::list_recent(ctx, &backlogs.community)? } else { Vec::new() };
     tasks.extend(estate::list_estate_tasks(ctx, access, &backlogs, cancelled.last())?);
+    let lists = running::list_running_lists(ctx, access, &backlogs.community)?;
     if oversees {
-        let list_tasks = lists::list_tasks_after_deadline(ctx, &backlogs.community)?;
+        let mut list_tasks = lists::list_tasks_after_deadline(ctx, &backlogs.community)?;
+        list_tasks.extend(lists.iter().filter_map(|list| lists::find_reminder(list, today)));
         tasks.extend(list_tasks.into_iter().map(|task| task.offer_to(access.roles())));
         tasks.extend(cancellations::list_notice_tasks(ctx, access, &cancelled)?);
     }
@@ -154,7 +156,6 @@ pub(crate) fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Es
     task::sort_by_urgency(&mut tasks, today);
     tasks.sort_by_key(|task| !task.is_mine);
 
-    let lists = running::list_running_lists(ctx, access, &backlogs.community)?;
     let meetings = term.as_ref().map_or_else(|| Ok(Vec::new()), |stored| running::list_coming_meetings(ctx, stored, today))?;
     let done = list_done(ctx, access, term.as_ref())?;
     let voting_years = if access.has_right(Right::Prepare) {
@@ -195,9 +196,11 @@ fn adapt_to_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, task: Task,
 /// What is left for a supervisor once the estate has begun a poll on a petition.
 fn describe_answered_petition(open_duty: &OpenDuty, poll_title: &str) -> Task {
     let hint = [
-        format!("小区已经新建《{poll_title}》；核对它就是联名要求的，投票开始那天，点“详情”标为已办"),
         format!(
-            "The estate has begun “{poll_title}”. Check that the petition asks for this, and mark it as done under Details on the day on which the voting begins"
+            "小区已经新建《{poll_title}》；核对它就是联名要求的，督促业委会开始投票。开始以后，在这个小区的“今天”里点“详情”，标为已办"
+        ),
+        format!(
+            "The estate has begun “{poll_title}”. Check that the petition asks for this, and urge the committee to begin the voting. Then mark it as done in the estate’s Today, under Details"
         ),
     ];
     let title = ["核对小区按联名发起的表决", "Check the vote that the estate has begun on the petition"].map(str::to_owned);

@@ -61,6 +61,8 @@ pub(crate) struct RunningList {
     pub(crate) id: String,
     pub(crate) title: String,
     pub(crate) purpose: Purpose,
+    /// `None` until it takes answers.
+    pub(super) last_day: Option<Date>,
     pub(crate) note: Text<String>,
 }
 
@@ -239,16 +241,22 @@ pub(super) fn list_running_lists(
     let (today, mut lists) = (communities::local_date(community, ctx.now)?, Vec::new());
     for row in task::list_running_lists(ctx.conn, &community.id, ctx.now)? {
         let Some((opens_at, closes_at)) = row.opens_at.zip(row.closes_at) else { continue };
+        let last_day = communities::local_date(community, closes_at.saturating_sub(1))?;
         let note = if ctx.now < opens_at {
             fill_day(["{}开始", "Begins on {}"], communities::local_date(community, opens_at)?, today)
         } else {
             let count = named_list::count_lines(ctx.conn, &row.id)?;
-            let [zh, en] =
-                fill_day(["{}截止", "ends on {}"], communities::local_date(community, closes_at.saturating_sub(1))?, today);
+            let [zh, en] = fill_day(["{}截止", "ends on {}"], last_day, today);
             [format!("已收到 {count} 份，{zh}"), format!("Received: {count}; {en}")]
         };
         let NamedList { row, content, .. } = NamedList::from_row(row)?;
-        lists.push(RunningList { id: row.id, title: content.title, purpose: row.purpose, note });
+        lists.push(RunningList {
+            id: row.id,
+            title: content.title,
+            purpose: row.purpose,
+            last_day: (opens_at <= ctx.now).then_some(last_day),
+            note,
+        });
     }
     Ok(lists)
 }
