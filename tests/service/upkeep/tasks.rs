@@ -429,7 +429,7 @@ fn a_list_is_named_during_its_late_entry_and_for_a_week_after_its_end(server: &S
     chair.request("POST", &format!("{lists}/{id}/publish")).send().ok(200);
     for (days, is_ending) in [(1, false), (4, true), (3, false)] {
         wait_days(server, &mut chair, days);
-        assert_eq!(read_list(&chair, &community).to_string().contains("list_ending"), is_ending);
+        assert_eq!(list_kinds(&read_list(&chair, &community)).contains(&"list_ending"), is_ending);
     }
     let late = find_task(&read_list(&chair, &community), "lists_to_close").clone();
     assert_eq!(

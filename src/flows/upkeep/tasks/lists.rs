@@ -20,12 +20,12 @@ const NEWS_MS: Millis = 7 * DAY_MS;
 /// On so many last days of a list, the staff are told to look at its turnout.
 const REMINDER_DAYS: i64 = 4;
 
-/// Only a suggestion, because whether enough have answered is known only by opening every line.
+/// It stays until the end, because whether enough have answered is known only by opening every line.
 const REMIND_OWNERS: Template = Template {
     kind: TaskKind::Errand(Errand::ListEnding),
     area: Area::List,
     roles: GROUP,
-    stakes: Stakes::Nothing,
+    stakes: Stakes::Usual,
     wording: Wording {
         title: ["《{}》快截止了", "It ends soon: {}"],
         hint: ["看看填的人够不够；不够的，请提醒业主", "See whether enough have answered, and remind the owners if not"],
