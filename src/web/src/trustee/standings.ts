@@ -5,7 +5,7 @@ import { said } from '../audit/said.ts';
 export const STANDINGS = {
   1: said('还没有做钥匙', 'has no key yet'),
   2: said('还没有核对数字', 'has not compared the digits'),
-  3: said('还要再打开一次钥匙', 'has to open the key once more'),
+  3: said('还差一步，钥匙要开着', 'one step is left, with the key open'),
   signing: said('还没有签名', 'has not signed'),
   decrypting: said('还没有开票', 'has not opened the sums'),
   given: said('✓ 这一步做完了', '✓ has done this step'),

@@ -209,7 +209,7 @@ it('a false message is refused by its sender’s name, and all come to the same 
   await li.sees('赵书记的材料不对');
   await li.pick('放进收到的文件', at('table/2-polynomial-3.json'));
   await li.inspect('trustee-rounds');
-  await wang.sees('还要再打开一次钥匙');
+  await wang.sees('还差一步，钥匙要开着');
   await wang.openKey();
   await othersDo(3);
   await li.pick('放进收到的文件', await fileForLi());

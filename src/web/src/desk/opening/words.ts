@@ -113,7 +113,7 @@ export const T = {
   name: said('指定这些人', 'Name them'),
 
   sendLinks: said('请点名字后面的“通知、提醒他”，把链接发给：', 'Choose “Invite or remind” to send the link to: '),
-  call: said('请打电话给：', 'Please ring: '),
+  call: said('过一会儿还没好，请打电话给：', 'If nothing happens soon, ring: '),
   allDid: said('钥匙做好了。', 'The key is made.'),
   lastRound: said(
     '钥匙做好以后，请把最新的文件再发给他一次，直到他那边也说做好了。',

@@ -196,7 +196,7 @@ export const OFFLINE = {
 
 export const SEALS = {
   sealBefore: said(
-    '票箱里的信封，截止后 48 小时内还能登记。截止以前，要登记完发出的票，并由两人给票箱贴封条、写时间。截止：',
+    '票箱里的信封，截止后 48 小时内还能登记。截止以前，要登记完交给业主的票，并由两人给票箱贴封条、写时间。截止：',
     'Envelopes in boxes can be recorded within 48 hours after the end. Before the end, record every hand-over, and have two of you seal each box and note the time. The voting ends: ',
   ),
   heading: said('票箱里的信封：先确认封箱', 'Envelopes in the boxes: confirm the seal first'),

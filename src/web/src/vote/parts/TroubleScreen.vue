@@ -80,6 +80,6 @@ async function retry(): Promise<void> {
   <a v-if="poll && ['no_slip', 'slip_void'].includes(trouble.code)" class="button" :href="`/p/${poll}#/request`">{{ say(W.newSlip) }}</a>
   <a v-if="poll && hasOwnWay" class="button" :href="`/p/${poll}`">{{ say(W.publicPage) }}</a>
   <a v-if="state.poll && !hasOwnWay" class="quiet" :href="`/e/${state.poll.community}`">{{ say(W.estatePage) }}</a>
-  <HelperPart v-if="words.helper" :poll="state.poll" />
+  <HelperPart v-if="words.helper || hasNoBallot" :poll="state.poll" />
   <p v-if="number" class="soft small">{{ say(W.number) }}{{ number }}</p>
 </template>
