@@ -3,7 +3,7 @@
 //! The third set follows the carriers' rules as the second does ([`super::text`]). It uses the words of the screens, and says
 //! 工作人员 for whoever convenes the meeting, because that may be a preparatory group, a committee or the street office. A name
 //! belongs to one text for ever, so that a gateway cannot confuse two sets. The fourth set is the third with two more
-//! [`Decision`]s, the [`Alert`]s and the [`StaffText`]s.
+//! [`Decision`]s, the [`Alert`]s and the [`StaffText`]s, and with another text for a paper ballot.
 
 use zeroize::Zeroizing;
 
@@ -124,10 +124,16 @@ const BALLOT_VOID: Text = Text::new(
     Category::Notice,
     "您的电子选票已被工作人员作废，不再计票，您可以重新投票。如果您不知道原因，请马上联系居委会。",
 );
-const PAPER_RECORDED: Text = Text::new(
+pub(crate) const PAPER_RECORDED: Text = Text::new(
     "paper_recorded",
     Category::Notice,
     "已收到您的纸质选票，以它为准，之前投过的电子选票不再计票。如果您没有交过纸质选票，请马上联系居委会。",
+);
+/// Owners who had not voted by phone took [`PAPER_RECORDED`] to say that somebody had done so in their name.
+const PAPER_ACCEPTED: Text = Text::new(
+    "paper_accepted",
+    Category::Notice,
+    "已收到您的纸质选票，计票时以它为准。如果您没有交过纸质选票，请马上联系居委会。",
 );
 const VOTING_OPEN: Text = Text::new(
     "voting_open",
@@ -155,7 +161,7 @@ pub(crate) fn template_title(name: &str) -> &str {
         "slip_void" => "通知单作废",
         "ballot_recorded" => "收到电子选票",
         "ballot_void" => "电子选票作废",
-        "paper_recorded" => "收到纸质选票",
+        "paper_recorded" | "paper_accepted" => "收到纸质选票",
         "voting_open" => "提醒投票",
         "phone_reached" => "测试通知",
         "claim_confirmed" => "登记已确认",
@@ -327,7 +333,7 @@ impl TemplateSet {
                 SLIP_VOID,
                 BALLOT_RECORDED,
                 BALLOT_VOID,
-                PAPER_RECORDED,
+                self.paper(),
                 VOTING_OPEN,
                 PHONE_REACHED,
             ]
@@ -342,6 +348,10 @@ impl TemplateSet {
 
     const fn slip(self) -> Text {
         if self.has_link() { SLIP_WITH_LINK } else { SLIP_WITHOUT_LINK }
+    }
+
+    const fn paper(self) -> Text {
+        if self.is_fourth() { PAPER_ACCEPTED } else { PAPER_RECORDED }
     }
 
     /// The reminder to vote.
@@ -389,7 +399,7 @@ impl TemplateSet {
             Kind::SlipVoided => (SLIP_VOID, halves()?),
             Kind::BallotReceived => (BALLOT_RECORDED, Vec::new()),
             Kind::BallotVoided => (BALLOT_VOID, Vec::new()),
-            Kind::PaperReceived => (PAPER_RECORDED, Vec::new()),
+            Kind::PaperReceived => (self.paper(), Vec::new()),
             Kind::Trial => (PHONE_REACHED, Vec::new()),
         };
         Some((text, pairs.into_iter().map(|(name, value)| (name.to_owned(), Zeroizing::new(value.to_owned()))).collect()))
@@ -429,14 +439,25 @@ mod tests {
     }
 
     #[test]
-    fn the_fourth_set_only_adds_to_the_third() {
+    fn the_fourth_set_adds_to_the_third_and_replaces_one_text() {
         for (third, fourth) in
             [(TemplateSet::Third, TemplateSet::Fourth), (TemplateSet::ThirdWithoutLink, TemplateSet::FourthWithoutLink)]
         {
             let (third, fourth) = (third.registrations(SIGNATURE, HOST), fourth.registrations(SIGNATURE, HOST));
-            let added: Vec<&str> = fourth.strip_prefix(third.as_slice()).unwrap().iter().map(|template| template.name).collect();
-            let expected =
-                ["issue_answered", "request_answered", "phone_changed", "otp_staff", "reset_link_made", "service_trouble"];
+            let subtract = |all: &[Registration], others: &[Registration]| -> Vec<&str> {
+                all.iter().filter(|template| !others.contains(template)).map(|template| template.name).collect()
+            };
+            assert_eq!(subtract(&third, &fourth), ["paper_recorded"]);
+            let added = subtract(&fourth, &third);
+            let expected = [
+                "paper_accepted",
+                "issue_answered",
+                "request_answered",
+                "phone_changed",
+                "otp_staff",
+                "reset_link_made",
+                "service_trouble",
+            ];
             assert_eq!((third.len(), added), (16, expected.to_vec()));
         }
     }

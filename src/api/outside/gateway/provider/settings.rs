@@ -252,6 +252,10 @@ impl SmsSender {
         if provider.is_codes_only() && !names.contains(&SHARED_CODE_TEMPLATE) {
             names.insert(0, SHARED_CODE_TEMPLATE);
         }
+        // Whoever changes from the third set only adds ids.
+        if self.templates.is_fourth() {
+            names.push(set::PAPER_RECORDED.name);
+        }
         let ids = parse_template_ids(ids, provider, &names)?;
         let shared_id = ids.get(SHARED_CODE_TEMPLATE).filter(|_| provider.is_codes_only());
         let templates = templates.into_iter().filter(|template| template.is_code || !provider.is_codes_only());
