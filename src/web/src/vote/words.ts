@@ -102,7 +102,7 @@ export const W = {
   oldSlip: said('这张通知单是上一次的。又发起了一次表决，要用新的通知单再投。', 'This slip is of the earlier vote. There is a new vote, which takes a new slip.'),
   toNewVote: said('去看新的表决', 'To the new vote'),
   countsAlready: said('这一户已经有一张选票计入：', 'A ballot of this voter counts already: '),
-  countsOnPaper: said('这一户已经用纸质选票投过。计票人记下的收票时间：', 'This voter has voted on paper. A teller recorded it at: '),
+  countsOnPaper: said('这一户已经用纸质选票投过，是按时交的。计票人登记的时间：', 'This voter has voted on paper, in time. A teller recorded it at: '),
   noBallot: said('到现在，您家没有选票计入。', 'No ballot of your household counts so far.'),
   noBallotHint: said(
     '交了纸质选票的，可能还没登记，也可能被记为作废：请马上问工作人员。用手机投过的，请带着回执找工作人员。',

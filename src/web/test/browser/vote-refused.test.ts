@@ -77,7 +77,7 @@ describe('no ballot of this voter would be taken:', () => {
       /已经用纸质选票投过了/,
       'vote-on-paper',
       async (voter) => {
-        expect(await voter.page.locator('main').innerText()).toMatch(/用纸质选票投过。计票人记下的收票时间：\d{4}年\d+月\d+日/);
+        expect(await voter.page.locator('main').innerText()).toMatch(/用纸质选票投过，是按时交的。计票人登记的时间：\d{4}年\d+月\d+日/);
         await voter.page.getByRole('button', { name: '我没投过' }).click();
         await voter.page.locator('#contact').waitFor();
         sentNoBallot(voter);

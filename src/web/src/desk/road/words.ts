@@ -276,7 +276,7 @@ export const NEXT = {
     'By the end, two people have to seal each ballot box and write the time on the seal.',
   ),
   toTurnout: said('看投票情况', 'See the turnout'),
-  counting: said('正在计票', 'The votes are being counted'),
+  counting: said('等计票完成', 'Waiting for the count'),
   emptyBoxesHow: said(
     '两位计票人在“收票台”确认每个票箱，逐个扫信封；扫完以后，到“计票”登记开箱。',
     'Two tellers confirm each box and scan its envelopes. Then they record the opening under “Count paper ballots”.',

@@ -14,7 +14,7 @@ const RUNNING_STATES: Readonly<Partial<Record<EstatePoll['state'], Said>>> = {
   candidates_published: said('候选人公示', 'Candidates published'),
   announced: said('还没开始', 'Not open yet'),
   open: said('正在投票', 'Voting now'),
-  closed: said('正在计票', 'Counting'),
+  closed: said('计票阶段', 'Counting'),
   counted: said('计票完成', 'Counted'),
   published: said('结果公示', 'Result published'),
 };

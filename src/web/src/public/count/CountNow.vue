@@ -16,10 +16,10 @@ watch(() => poll, () => void asked.again());
 
 const STAGES: Readonly<Record<Schema<'CountShown'>['stage'], Said>> = {
   voting: said('投票还没有截止。', 'The voting has not ended.'),
-  paper: said('计票人正在清点纸质选票。', 'The tellers count the paper ballots.'),
+  paper: said('现在轮到计票人：开箱，清点纸质选票。', 'It is the tellers’ turn to open the boxes and count the paper ballots.'),
   adding: said('正在把加密的选票合计，不拆开任何一张。', 'The encrypted ballots are being added; none of them is opened.'),
-  signing: said('保管开票钥匙的人（计票受托人）正在核对全部记录，并签字。', 'The trustees check the whole record, and sign.'),
-  decrypting: said('签字够了，保管开票钥匙的人（计票受托人）正在一起开票。', 'Enough have signed; the trustees open the sums together.'),
+  signing: said('现在轮到保管开票钥匙的人（计票受托人）：核对全部记录，并签字。', 'The trustees check the whole record, and sign.'),
+  decrypting: said('签字够了，等保管开票钥匙的人（计票受托人）一起开票。', 'Enough have signed; the trustees open the sums together.'),
   opening: said('正在算出结果。', 'The result is being computed.'),
   counted: said('票已经数完。', 'The ballots are counted.'),
   cancelled: said('这次表决已经取消。', 'The vote was cancelled.'),

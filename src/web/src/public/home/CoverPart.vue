@@ -18,7 +18,7 @@ const TAGS: Readonly<Record<string, Said>> = {
   ...STATES,
   announced: said('还没开始', 'Not open yet'),
   open: said('正在投票', 'Voting now'),
-  closed: said('正在计票', 'Counting'),
+  closed: said('计票阶段', 'Counting'),
   counted: said('计票完成', 'Counted'),
   published: said('结果公示', 'Result'),
   filed: said('已备案', 'Filed'),
