@@ -92,7 +92,7 @@ const fn describe_phase(phase: Phase) -> [Text; 3] {
         Phase::CandidatesPublished => [["候选人公示", "candidates published"], ON_DISPLAY, PERIOD_OVER],
         Phase::Announced => undated(["公告中", "announced"], ["{}开始投票", "The voting begins on {}"]),
         Phase::Open => [["投票中", "voting"], ["投票到 {}", "Voting until {}"], ["投票即将截止", "The voting is about to end"]],
-        Phase::Closed => undated(["计票中", "counting"], ["投票已经截止", "The voting has ended"]),
+        Phase::Closed => undated(["计票阶段", "counting"], ["投票已经截止", "The voting has ended"]),
         Phase::Counted => undated(["已计票", "counted"], ["结果还没有公布", "The result is not published yet"]),
         Phase::Published => [["结果公示", "result published"], ON_DISPLAY, ["结果还没有生效", "The result is not final yet"]],
         Phase::Final => undated(["已生效", "final"], ["结果已经生效", "The result is final"]),

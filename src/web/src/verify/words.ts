@@ -22,8 +22,8 @@ export const W = {
     'The law requires totals by floor area. Homes differ in size, so a total can sometimes reveal how a household voted. The result is still valid.',
   ),
   intro: said(
-    '选举档案是一次表决的全部记录，装在一个文件里（record.zip），投票截止后在公开页的“文件下载”里。打开它，这一页就从头核对每张选票、每个签名、合计和法定比例。单独的选票档案（.bel）也能打开。',
-    'The record is all that a vote leaves, in one file (record.zip); the public page has it once the voting has ended. Open it, and this page checks every ballot, every signature, the sums and the majorities of the law. An archive of ballots (.bel) opens too.',
+    '选举档案是一次表决的全部记录，装在一个文件里（record.zip），结果公布后在公开页的“文件下载”里。打开它，这一页就从头核对每张选票、每个签名、合计和法定比例。单独的选票档案（.bel）也能打开。',
+    'The record is all that a vote leaves, in one file (record.zip); the public page has it once the result is published. Open it, and this page checks every ballot, every signature, the sums and the majorities of the law. An archive of ballots (.bel) opens too.',
   ),
   local: said('文件不会上传，全部在这台设备上核对。', 'Nothing is uploaded: everything is checked on this device.'),
   choose: said('选择文件', 'Choose a file'),

@@ -40,7 +40,7 @@ export const W = {
   replaced: said('同一张通知单后来又投过一次，按规则以后一次为准', 'The same slip voted again later; by the rules the later ballot counts'),
   onPaper: said('同一位业主另外投了纸质选票，算哪一张按规则定', 'The same owner also voted on paper; the rules say which one counts'),
   over: said('公开期已满，这里不再显示它有没有被作废。', 'The public period is over, so this page no longer shows whether it was made void.'),
-  later: said('您不用再做什么。投票截止后记录全部公开，想看的话，可以再来看。', 'You need do nothing more. When the voting has ended the whole log is public; come back if you like.'),
+  later: said('您不用再做什么。想看全部记录的话，可以等计票完成再来。', 'You need do nothing more. To see the whole log, come back after the count.'),
   handInWhy: said('如果这张票是在服务器故障时丢的，请交回回执，让档案写明您投过票。回执上不写您选了什么。', 'If this ballot was lost when the server failed, hand in the receipt, so that the record shows that you voted. It does not name your choices.'),
   handIn: said('交回回执', 'Hand in the receipt'),
   handedIn: said('回执已写入公开记录。', 'The public log now names your receipt.'),
