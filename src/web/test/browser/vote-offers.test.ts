@@ -1,7 +1,7 @@
 /** An owner on a phone chooses among offers and reads what a repair would cost her; the public page shows the same. */
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { fillFlat } from './identity.ts';
+import { fillFlat, findFlatField } from './identity.ts';
 import { Program, type Json } from './program.ts';
 import { Reader, text } from './reader.ts';
 import { inSight } from './sight.ts';
@@ -259,8 +259,8 @@ describe('the roof of one building', () => {
       expect(await page.innerText('.cover')).toContain('只由3栋的业主表决');
     });
     await reader.visit('#/items', PHONE, async (page) => {
-      const lookUp = async (building: string, stair: string): Promise<void> => {
-        await fillFlat(page, { building, stair, room: '101' });
+      const lookUp = async (building: string, stair: string, room = '101'): Promise<void> => {
+        await fillFlat(page, { building, stair, room });
         await page.getByRole('button', { name: '查分摊' }).click();
       };
       await lookUp('5', '1');
@@ -268,9 +268,12 @@ describe('the roof of one building', () => {
       expect(await page.locator('form .panel.bad').count()).toBe(0);
       await fillFlat(page, { building: '3', room: '1' });
       await page.getByText('不用分摊这笔钱').waitFor({ state: 'detached' });
-      await lookUp('3', '');
+      await lookUp('3', '', '909');
       await page.getByText('把楼栋、单元都填上').waitFor();
-      await lookUp('3', '2');
+      // Only one stair has this room, so it need not be named.
+      await findFlatField(page).fill('3-101');
+      await page.getByRole('option', { name: '3栋2单元101' }).waitFor();
+      await page.getByRole('button', { name: '查分摊' }).click();
       await page.getByText('1,197.95 元').waitFor();
       await shoot(page, 'roof-share');
     });
