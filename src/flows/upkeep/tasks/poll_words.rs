@@ -316,7 +316,7 @@ pub(super) const SEAL_BOXES: Template = Template {
     roles: TELLER,
     stakes: Stakes::High,
     wording: Wording {
-        title: ["核对交给业主的票，截止时两人封箱", "Check the hand-overs, and seal the boxes at the end"],
+        title: ["核对交给业主的票，截止以前两人封箱", "Check the hand-overs, and seal the boxes before the end"],
         hint: [
             "交出去了却显示“还没交给业主”的，请到“收票台”补登；截止以后不能补，票就不能计入",
             "Record any missing hand-over at the envelope desk. After the end that paper cannot count",
