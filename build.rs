@@ -101,6 +101,9 @@ fn main() {
         // If a release's folder is gone when it is compiled, that must be an error.
         let optional = !is_release() || folder == out.join(NONE);
         let folder = folder.to_str().ok_or("the path of the pages is not UTF-8")?;
+        // Tests compare what the program serves with the files in this folder.
+        println!("cargo::rustc-env=YEPIAO_BUILT_PAGES={folder}");
+
         // The derive macro takes a literal only.
         let code = format!("#[derive(RustEmbed)]\n#[folder = {folder:?}]\n#[allow_missing = {optional}]\nstruct Built;\n");
         fs::write(out.join("pages.rs"), code).map_err(|error| format!("{}: {error}", out.display()))

@@ -46,7 +46,7 @@ fn every_page_ends_with_the_numbers_and_the_offline_pages_keep_their_bytes() {
     assert!(filed.get("/verify").text.contains(&mark));
     let digests = program(&["pages"]).ok();
     for name in ["yepiao-verify.html", "yepiao-trustee.html", "yepiao-credentials.html"] {
-        let built = std::fs::read_to_string(format!("{}/src/web/dist/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+        let built = std::fs::read_to_string(format!("{}/{name}", env!("YEPIAO_BUILT_PAGES"))).unwrap();
         let file = built.replace("name=\"generator\" content=\"yepiao\"", &mark);
         assert_eq!(file != built, name == "yepiao-verify.html", "{name}");
         assert!(filed.get(&format!("/{name}")).bytes == file.as_bytes(), "{name}");
