@@ -12,7 +12,7 @@ info:
   license:
     name: Apache-2.0
     identifier: Apache-2.0
-  version: 0.4.0
+  version: 0.5.0-dev
 paths:
   /.well-known/jwks.json:
     get:

@@ -1,9 +1,9 @@
 //! Takes the place of `service` in a program built without that feature: every command of the service says which program has it.
 
 use clap::{Arg, ArgMatches, Command};
+use yepiao_election::language::Language;
 
 use super::{Exit, Unusable};
-use crate::election::language::Language;
 
 /// The commands of the service.
 const NAMES: [&str; 13] =

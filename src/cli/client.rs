@@ -5,10 +5,10 @@ use std::time::Duration;
 use serde_json::Value;
 use ureq::Agent;
 use ureq::http::{Request, Response};
+use yepiao_election::language::Language;
 
 use super::Unusable;
 use super::terminal::printable;
-use crate::election::language::Language;
 
 /// How long anything may take.
 const PATIENCE: Duration = Duration::from_secs(60);

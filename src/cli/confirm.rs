@@ -6,10 +6,11 @@
 
 use std::io::{self, BufRead as _, IsTerminal as _, Write as _};
 
+use yepiao_crypto::hash::Digest;
+use yepiao_election::language::Language;
+
 use super::Unusable;
 use super::terminal::printable;
-use crate::crypto::hash::Digest;
-use crate::election::language::Language;
 
 /// The longest line that is read.
 const LONGEST: u64 = 4096;

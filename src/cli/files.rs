@@ -5,10 +5,10 @@ use std::path::Path;
 
 use encoding_rs::{Encoding, GB18030, UTF_16BE, UTF_16LE};
 use tempfile::NamedTempFile;
+use yepiao_election::language::Language;
 
 use super::Unusable;
 use super::terminal::{printable, shown};
-use crate::election::language::Language;
 
 /// The whole content of a file; `-` is standard input.
 pub(super) fn read(path: &Path, lang: Language) -> Result<Vec<u8>, Unusable> {

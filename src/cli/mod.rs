@@ -36,15 +36,13 @@ use std::ffi::OsString;
 use std::process::ExitCode;
 use std::time::{SystemTime, UNIX_EPOCH};
 
+#[cfg(not(feature = "service"))]
+use absent as service;
 use chacha20::ChaCha20Rng;
 use clap::error::ErrorKind;
 use clap::{Arg, ArgMatches, Command};
 use rand_core::SeedableRng as _;
-
-#[cfg(not(feature = "service"))]
-use absent as service;
-
-use crate::election::language::Language;
+use yepiao_election::language::Language;
 
 /// How a command ended.
 pub(crate) enum Exit {

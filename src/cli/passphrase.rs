@@ -4,11 +4,11 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgMatches, value_parser};
+use yepiao_election::language::Language;
 use zeroize::Zeroizing;
 
 use super::terminal::{printable, shown};
 use super::{Unusable, files, vault};
-use crate::election::language::Language;
 
 /// Characters that a new passphrase has at least. Guessing is slowed down by scrypt, not prevented.
 const LEAST: usize = 8;

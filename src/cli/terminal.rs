@@ -9,9 +9,9 @@ use std::path::Path;
 
 use anstream::{AutoStream, ColorChoice};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
+use yepiao_election::language::Language;
 
 use super::Unusable;
-use crate::election::language::Language;
 
 /// Columns of a report. Terminals have 80; text copied into a document or a message is read on less.
 pub(crate) const COLUMNS: usize = 78;

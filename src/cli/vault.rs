@@ -9,14 +9,14 @@ use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgMatches, value_parser};
 use tempfile::NamedTempFile;
+use yepiao_crypto::age::{self, AgeFault, Work};
+use yepiao_election::language::Language;
 use zeroize::Zeroizing;
 
 use super::files::fault;
 use super::terminal::{complain, shown};
 use super::text::Chinese as _;
 use super::{Unusable, random};
-use crate::crypto::age::{self, AgeFault, Work};
-use crate::election::language::Language;
 
 /// The largest private file: a list of credentials for 200,000 voters.
 pub(super) const LARGEST: u64 = 64 << 20;

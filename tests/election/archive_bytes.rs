@@ -2,7 +2,7 @@
 
 #![allow(clippy::as_conversions, reason = "the numbers are small and known")]
 
-#[path = "../../src/election/archive/tests/samples.rs"]
+#[path = "../../crates/election/src/archive/tests/samples.rs"]
 mod samples;
 
 use samples::{MINI, event_ends, faults, is_faulty, ours};

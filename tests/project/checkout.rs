@@ -78,8 +78,8 @@ fn git_and_docker_leave_out_secrets_and_dumps() {
             run_git(folder.path(), &["check-ignore", path]);
         }
         // Git refuses to add what is ignored.
-        fs::create_dir_all(folder.path().join("src/flows/base")).unwrap();
-        fs::write(folder.path().join("src/flows/base/secrets.rs"), "").unwrap();
-        run_git(folder.path(), &["add", "src/flows/base/secrets.rs"]);
+        fs::create_dir_all(folder.path().join("crates/flows/src/base")).unwrap();
+        fs::write(folder.path().join("crates/flows/src/base/secrets.rs"), "").unwrap();
+        run_git(folder.path(), &["add", "crates/flows/src/base/secrets.rs"]);
     }
 }

@@ -24,7 +24,7 @@ fn collect_reasons(path: &Path, reasons: &mut Vec<String>) {
 #[test]
 fn every_ignored_test_is_run_by_a_level_or_by_hand() {
     let mut reasons = Vec::new();
-    for folder in ["src", "tests"] {
+    for folder in ["crates", "src", "tests"] {
         collect_reasons(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &mut reasons);
     }
     assert!(reasons.len() > 50, "{reasons:?}");

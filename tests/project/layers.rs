@@ -1,29 +1,23 @@
-//! The layers, `cli > api > flows > store > assembly > election > crypto`: names go downwards only, and each layer keeps away from
-//! what it must not know. Every path in every source file is looked at, also in macros and attributes; comments and texts are
-//! no paths, because a real lexer tells them apart. Inside `flows`, the areas have an order of the same kind.
+//! Rules about imports that Cargo cannot enforce: the order of the areas in `flows`, the independence of the routes, and what the
+//! pure layers may not use. Every path in every source file is checked, also in macros and attributes. A real lexer tells paths
+//! from comments and strings.
 
 use std::fmt;
 use std::path::Path;
 
 use proc_macro2::{Delimiter, Ident, TokenStream, TokenTree};
 
-/// From the lowest to the highest. `src/lib.rs` and `src/main.rs` stand above all of them.
-const LAYERS: [&str; 7] = ["crypto", "election", "assembly", "store", "flows", "api", "cli"];
-
 /// From the lowest to the highest. A flow names only its own area and those before it.
 const AREAS: [&str; 6] = ["base", "accounts", "owners", "voting", "governance", "upkeep"];
 
 /// The folders whose modules are sorted into areas.
-const WITH_AREAS: [&str; 3] = ["src/store/", "src/flows/", "src/api/routes/"];
+const WITH_AREAS: [&str; 3] = ["crates/store/src/", "crates/flows/src/", "crates/api-routes/src/"];
 
 /// The one flow outside the areas. It may name all of them, and all may name it.
-const REACTIONS: &str = "src/flows/reactions.rs";
+const REACTIONS: &str = "crates/flows/src/reactions.rs";
 
-/// What `src/flows/mod.rs` imports from areas after `base`, with the area. Naming one of these counts as naming its area.
+/// What `crates/flows/src/lib.rs` imports from areas after `base`, with the area. Naming one of these counts as naming its area.
 const REEXPORTED: [(&str, &str); 2] = [("CommunityAccess", "accounts"), ("Right", "accounts")];
-
-/// The one file that may name a layer above its own: it keeps the paths of modules that moved from `election` to `assembly`.
-const RELEASED_PATHS: &str = "src/election/released_paths.rs";
 
 /// A name that only some files may use.
 struct Kept {
@@ -39,29 +33,29 @@ const fn kept(path: &'static str, by: &'static [&'static str], why: &'static str
 }
 
 /// Everything above `assembly`.
-const IMPURE: &[&str] = &["src/store/", "src/flows/", "src/api/", "src/cli/", "src/main.rs", "src/lib.rs"];
+const IMPURE: &[&str] = &["crates/store/src/", "crates/flows/src/", "crates/api/", "crates/api-routes/", "src/"];
 /// The layers that may ask the machine for the time: `flows` gets it as a parameter.
-const CLOCKS: &[&str] = &["src/store/", "src/api/", "src/cli/", "src/main.rs", "src/lib.rs"];
+const CLOCKS: &[&str] = &["crates/store/src/", "crates/api/", "crates/api-routes/", "src/"];
 
 const KEPT: &[Kept] = &[
-    kept("curve25519_dalek", &["src/crypto/group.rs"], "only crypto/group.rs names the curve's library"),
-    kept("calamine", &["src/assembly/roll_import/file/xlsx.rs"], "spreadsheets are read in one place"),
-    kept("quick_xml", &["src/assembly/roll_import/file/parts.rs"], "spreadsheets are read in one place"),
-    kept("cfb", &["src/assembly/roll_import/file/xls.rs"], "spreadsheets are read in one place"),
-    kept("csv", &["src/assembly/roll_import/file/delimited.rs"], "spreadsheets are read in one place"),
+    kept("curve25519_dalek", &["crates/crypto/src/group.rs"], "only crypto/group.rs names the curve's library"),
+    kept("calamine", &["crates/assembly/src/roll_import/file/xlsx.rs"], "spreadsheets are read in one place"),
+    kept("quick_xml", &["crates/assembly/src/roll_import/file/parts.rs"], "spreadsheets are read in one place"),
+    kept("cfb", &["crates/assembly/src/roll_import/file/xls.rs"], "spreadsheets are read in one place"),
+    kept("csv", &["crates/assembly/src/roll_import/file/delimited.rs"], "spreadsheets are read in one place"),
     kept(
         "image",
-        &["src/api/render/picture/mod.rs", "src/api/render/picture/tests.rs", "src/api/render/qr.rs"],
+        &["crates/api/src/render/picture/mod.rs", "crates/api/src/render/picture/tests.rs", "crates/api/src/render/qr.rs"],
         "pictures are decoded in one place, and only codes are drawn elsewhere",
     ),
-    kept("diesel*", &["src/store/"], "only store names diesel"),
-    kept("actix*", &["src/api/"], "only api names actix"),
+    kept("diesel*", &["crates/store/src/", "crates/enums/"], "only store makes queries"),
+    kept("actix*", &["crates/api/", "crates/api-routes/"], "only api names actix"),
     kept(
         "ureq",
-        &["src/api/outside/gateway/", "src/cli/client.rs"],
+        &["crates/api/src/outside/gateway/", "src/cli/client.rs"],
         "only the gateway of messages and commands that use a service ask other machines",
     ),
-    kept("utoipa*", &["src/api/"], "only api names utoipa"),
+    kept("utoipa*", &["crates/api/", "crates/api-routes/", "crates/enums/"], "only the API describes itself in OpenAPI"),
     kept("std::fs", IMPURE, "crypto, election and assembly know no files"),
     kept("std::net", IMPURE, "crypto, election and assembly know no network"),
     kept("std::env", IMPURE, "crypto, election and assembly know no environment"),
@@ -82,10 +76,14 @@ const NAMES: &[&str] = &["OsRng", "SysRng", "ThreadRng"];
 /// Commands that a stranger shall be able to believe after reading election and crypto alone.
 const READ_ALONE: &[&str] = &["src/cli/verify", "src/cli/trustee"];
 
-/// The files outside `api::routes` that may name it: one serves the routes, the other exports their OpenAPI document.
-const ROUTE_USERS: &[&str] = &["src/api/server.rs", "src/api/mod.rs"];
+/// The crates that those commands may not use.
+const ABOVE_ELECTION: &[&str] =
+    &["yepiao_assembly", "yepiao_store", "yepiao_flows", "yepiao_api*", "yepiao::assembly", "yepiao::api"];
 
-const POLLS: &str = "src/flows/voting/polls/";
+/// The one module that all routes may use.
+const STAFF_LISTS: &str = "crates/api-routes/src/list/";
+
+const POLLS: &str = "crates/flows/src/voting/polls/";
 
 /// Modules of `flows::voting` that build on `polls`, which therefore may not name them.
 const ABOVE_POLLS: &[&str] = &["opening", "casting", "counting", "doors", "paper", "timeline", "review", "ties", "restart"];
@@ -94,7 +92,7 @@ const ABOVE_POLLS: &[&str] = &["opening", "casting", "counting", "doors", "paper
 #[derive(Debug, Clone)]
 struct Name {
     line: usize,
-    /// Absolute: the first is a crate, `crate` for our own.
+    /// Absolute: the first segment is the name of a crate.
     segments: Vec<String>,
     /// It ends in a `use`: whatever is below it can be named afterwards.
     imported: bool,
@@ -116,10 +114,16 @@ impl fmt::Display for Violation {
     }
 }
 
-/// Module path of a file below src: `election/ballot/mod.rs` is `election::ballot`.
+/// The module path of a file: `crates/election/src/ballot/mod.rs` is `yepiao_election::ballot`.
 fn module_of(file: &str) -> Vec<String> {
-    let inner = file.strip_prefix("src/").unwrap_or(file).strip_suffix(".rs").unwrap_or(file);
-    let mut parts: Vec<String> = inner.split('/').map(str::to_owned).collect();
+    let (package, inner) = file.strip_suffix(".rs").unwrap().split_once("src/").unwrap();
+    let crate_name = match package.strip_prefix("crates/") {
+        Some(folder) => format!("yepiao_{}", folder.trim_end_matches('/').replace('-', "_")),
+        None => "yepiao".to_owned(),
+    };
+
+    let mut parts = vec![crate_name];
+    parts.extend(inner.split('/').map(str::to_owned));
     if matches!(parts.last().map(String::as_str), Some("mod" | "lib" | "main")) {
         parts.pop();
     }
@@ -245,12 +249,12 @@ impl Collector {
     }
 
     fn push(&mut self, line: usize, path: Vec<String>, module: &[String], imported: bool, glob: bool) {
-        let mut here: Vec<String> = ["crate".to_owned()].into_iter().chain(module.iter().cloned()).collect();
+        let mut here = module.to_vec();
         let mut rest = path.into_iter().peekable();
         let mut absolute = match rest.peek().map(String::as_str) {
-            Some("crate" | "yepiao") => {
+            Some("crate") => {
                 rest.next();
-                vec!["crate".to_owned()]
+                vec![module[0].clone()]
             }
             Some("self") => {
                 rest.next();
@@ -299,13 +303,13 @@ fn touches(name: &Name, pattern: &str) -> bool {
 /// Whether `name` is in one of these areas of `flows`, or gives access to one.
 fn touches_area(name: &Name, areas: &[&str]) -> bool {
     let reexported = REEXPORTED.iter().filter(|(_, area)| areas.contains(area)).map(|(item, _)| item);
-    areas.iter().chain(reexported).any(|target| touches(name, &format!("crate::flows::{target}")))
+    areas.iter().chain(reexported).any(|target| touches(name, &format!("yepiao_flows::{target}")))
 }
 
-/// Whether an import of `src/flows/mod.rs` would let an area reach a later one under another path.
+/// Whether an import of `crates/flows/src/lib.rs` would let an area reach a later one under another path.
 fn hides_area(name: &Name) -> bool {
     let path: Vec<&str> = name.segments.iter().map(String::as_str).collect();
-    match path.strip_prefix(&["crate", "flows"]).unwrap_or(&path) {
+    match path.strip_prefix(&["yepiao_flows"]).unwrap_or(&path) {
         [area, .., item] if REEXPORTED.contains(&(*item, *area)) => false,
         [area, ..] => name.imported && AREAS[1..].contains(area),
         [] => false,
@@ -315,22 +319,21 @@ fn hides_area(name: &Name) -> bool {
 /// The rule about modules within a layer that `name` breaks in `file`.
 fn broken_module_rule(file: &str, name: &Name) -> Option<&'static str> {
     let module = module_of(file);
-    let names_routes = || touches(name, "crate::api::routes");
     match module.iter().map(String::as_str).collect::<Vec<_>>().as_slice() {
-        ["api", "routes"] => None,
-        ["api", "routes", ..] => {
-            // A resource is an area and a module in it. `pub(in crate::api::routes)` imports nothing.
-            let is_foreign = name.segments.get(3..5).map_or(name.imported, |resource| Some(resource) != module.get(2..4));
-            (names_routes() && is_foreign).then_some("routes share through api::http::paths and api::views, not with each other")
+        ["yepiao_api_routes", _, ..] => {
+            // A resource is an area and a module in it. `pub(crate)` imports nothing.
+            let is_foreign = name.segments.get(1..3).map_or(name.imported, |resource| Some(resource) != module.get(1..3));
+            let is_shared = name.segments.get(1).is_some_and(|module| module == "list");
+            (touches(name, "yepiao_api_routes") && is_foreign && !is_shared)
+                .then_some("routes share code through yepiao_api, not with each other")
         }
-        ["api", ..] => (names_routes() && !ROUTE_USERS.contains(&file)).then_some("only the server names the routes"),
-        ["flows"] => hides_area(name).then_some("this import hides its area: list it in REEXPORTED"),
-        ["flows", area, ..] => {
+        ["yepiao_flows"] => hides_area(name).then_some("this import hides its area: list it in REEXPORTED"),
+        ["yepiao_flows", area, ..] => {
             let position = AREAS.iter().position(|known| known == area)?;
             if touches_area(name, &AREAS[position + 1..]) {
                 return Some("a flow may not name a later area: move the code down, or call it through flows::reactions");
             }
-            let is_above = || ABOVE_POLLS.iter().any(|above| touches(name, &format!("crate::flows::voting::{above}")));
+            let is_above = || ABOVE_POLLS.iter().any(|above| touches(name, &format!("yepiao_flows::voting::{above}")));
             (file.starts_with(POLLS) && is_above()).then_some("polls may not name the flows that build on it")
         }
         _ => None,
@@ -339,52 +342,35 @@ fn broken_module_rule(file: &str, name: &Name) -> Option<&'static str> {
 
 fn lacks_area(file: &str) -> bool {
     let Some(inner) = WITH_AREAS.iter().find_map(|folder| file.strip_prefix(folder)) else { return false };
-    inner != "mod.rs" && file != REACTIONS && !inner.split_once('/').is_some_and(|(folder, _)| AREAS.contains(&folder))
+    !matches!(inner, "lib.rs" | "enums.rs")
+        && file != REACTIONS
+        && !file.starts_with(STAFF_LISTS)
+        && !inner.split_once('/').is_some_and(|(folder, _)| AREAS.contains(&folder))
 }
 
 fn violations(file: &str, source: &str) -> Vec<Violation> {
-    let top = matches!(file, "src/lib.rs" | "src/main.rs");
-    let own = module_of(file).first().and_then(|first| LAYERS.iter().position(|layer| layer == first));
+    let is_in = |folders: &[&str]| folders.iter().any(|start| file.starts_with(start));
+
     let mut found = Vec::new();
-    if own.is_none() && !top {
-        found.push(Violation { file: file.into(), line: 1, path: file.into(), rule: "is in no layer".into() });
-    }
     if lacks_area(file) {
         found.push(Violation { file: file.into(), line: 1, path: file.into(), rule: "is in no area".into() });
     }
-    let own = if top { LAYERS.len() } else { own.unwrap_or(0) };
+
     for name in names(file, source) {
         let path = name.segments.join("::") + if name.glob { "::*" } else { "" };
         let mut report = |rule: String| found.push(Violation { file: file.into(), line: name.line, path: path.clone(), rule });
-        if name.segments.first().is_some_and(|first| first == "crate") && !top {
-            match name.segments.get(1) {
-                Some(layer) => match LAYERS.iter().position(|known| known == layer) {
-                    Some(other) if other > own && file != RELEASED_PATHS => {
-                        report(format!("{} may not name {layer}, which is above it", LAYERS[own]));
-                    }
-                    Some(other) => {
-                        let lone = READ_ALONE.iter().any(|start| file.starts_with(start));
-                        if lone && other > 1 && other != own {
-                            report("this command names only election and crypto".into());
-                        }
-                    }
-                    None => report(format!("{layer} is no layer")),
-                },
-                None if name.imported || name.glob => {
-                    report("the whole crate under one name: layers cannot be told apart".into());
-                }
-                None => {}
-            }
+        if is_in(READ_ALONE) && ABOVE_ELECTION.iter().any(|layer| touches(&name, layer)) {
+            report("this command names only election and crypto".into());
         }
         if let Some(rule) = broken_module_rule(file, &name) {
             report(rule.into());
         }
         for kept in KEPT {
-            if touches(&name, kept.path) && !kept.by.iter().any(|start| file.starts_with(start)) {
+            if touches(&name, kept.path) && !is_in(kept.by) {
                 report(kept.why.into());
             }
         }
-        if own < 3 && name.segments.iter().any(|segment| NAMES.contains(&segment.as_str())) {
+        if !is_in(IMPURE) && name.segments.iter().any(|segment| NAMES.contains(&segment.as_str())) {
             report("below store randomness is a parameter".into());
         }
     }
@@ -406,10 +392,14 @@ fn sources(folder: &Path, found: &mut Vec<(String, String)>) {
     }
 }
 
-/// The path and the text of each file below `src`.
+/// The path and the text of each source file of the workspace.
 fn read_sources() -> Vec<(String, String)> {
     let mut files = Vec::new();
-    sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), &mut files);
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    sources(&root.join("src"), &mut files);
+    for package in std::fs::read_dir(root.join("crates")).unwrap() {
+        sources(&package.unwrap().path().join("src"), &mut files);
+    }
     files
 }
 
@@ -419,23 +409,35 @@ fn the_rules_name_paths_that_exist() {
     let files = read_sources();
     let exists = |start: &str| files.iter().any(|(name, _)| name.starts_with(start));
     let kept = KEPT.iter().flat_map(|kept| kept.by);
-    let listed = kept.chain(READ_ALONE).chain(ROUTE_USERS).chain(&WITH_AREAS).chain(&[RELEASED_PATHS, REACTIONS, POLLS]);
+    let listed = kept.chain(READ_ALONE).chain(&WITH_AREAS).chain(&[REACTIONS, STAFF_LISTS, POLLS]);
     let mut gone: Vec<String> = listed.filter(|start| !exists(start)).map(ToString::to_string).collect();
-    let areas = AREAS.iter().map(|area| format!("src/flows/{area}"));
-    let modules = areas.chain(ABOVE_POLLS.iter().map(|above| format!("src/flows/voting/{above}")));
+    let areas = AREAS.iter().map(|area| format!("crates/flows/src/{area}"));
+    let modules = areas.chain(ABOVE_POLLS.iter().map(|above| format!("crates/flows/src/voting/{above}")));
     gone.extend(modules.filter(|module| !exists(&format!("{module}/")) && !exists(&format!("{module}.rs"))));
     assert!(gone.is_empty(), "the rules name paths that do not exist: {gone:?}");
 }
 
 #[test]
-fn names_go_downwards_only() {
+fn the_sources_follow_the_import_rules() {
     let files = read_sources();
-    assert!(files.iter().any(|(name, _)| name == "src/crypto/group.rs"), "no sources found");
+    assert!(files.iter().any(|(name, _)| name == "crates/crypto/src/group.rs"), "no sources found");
     let found: Vec<String> = files.iter().flat_map(|(name, source)| violations(name, source)).map(|v| v.to_string()).collect();
     assert!(found.is_empty(), "\n{}", found.join("\n"));
     // The rules bite: in another layer, the same files are full of violations.
-    let group = &files.iter().find(|(name, _)| name == "src/crypto/group.rs").unwrap().1;
-    assert!(!violations("src/crypto/elsewhere.rs", group).is_empty());
+    let group = &files.iter().find(|(name, _)| name == "crates/crypto/src/group.rs").unwrap().1;
+    assert!(!violations("crates/crypto/src/elsewhere.rs", group).is_empty());
+}
+
+/// That crate sets `test = false`, so a unit test in it would never run.
+#[test]
+fn the_routes_contain_no_unit_tests() {
+    let mut files = read_sources();
+    files.retain(|(name, _)| name.starts_with("crates/api-routes/"));
+    assert!(!files.is_empty());
+
+    for (name, source) in files {
+        assert!(!source.contains("#[test]"), "{name}: move the test and its code to crates/api");
+    }
 }
 
 /// One line of a source, the line and path expected, or none.
@@ -447,114 +449,86 @@ fn judge(file: &str, source: &str, expected: &[(usize, &str)]) {
 }
 
 #[test]
-fn layers_above_are_seen_in_every_disguise() {
-    let make = "src/election/ballot/make.rs";
-    judge(make, "use crate::cli::main;", &[(1, "crate::cli::main")]);
-    judge(make, "use crate::store;", &[(1, "crate::store")]);
-    judge(
-        make,
-        "\n\nuse crate::{crypto::{group::Point, hash}, flows::{cast, count as c}};",
-        &[(3, "crate::flows::cast"), (3, "crate::flows::count")],
-    );
-    judge(make, "use crate::api as harmless;", &[(1, "crate::api")]);
-    judge(make, "use crate::{api::{self as harmless}};", &[(1, "crate::api")]);
-    judge(make, "use super::super::super::cli;", &[(1, "crate::cli")]);
-    judge(make, "use super::super::{super::cli::x, tally};", &[(1, "crate::cli::x")]);
-    judge(
-        make,
-        "mod tests { use super::super::super::super::cli; mod deep { fn f() { super::super::super::super::super::api::g() } } }",
-        &[(1, "crate::cli"), (1, "crate::api::g")],
-    );
-    judge(make, "fn f() { let x = Vec::<crate::api::Thing>::new(); }", &[(1, "crate::api::Thing")]);
-    judge(
-        make,
-        "fn f() -> <crate::store::Row as Into<u8>>::Error { crate :: cli :: main ( ) }",
-        &[(1, "crate::store::Row"), (1, "crate::cli::main")],
-    );
-    judge(
-        make,
-        "fn f() { assert!(matches!(x, crate::flows::Error::Refused(_)), \"{}\", crate::cli::x); }",
-        &[(1, "crate::flows::Error::Refused"), (1, "crate::cli::x")],
-    );
-    judge(make, "macro_rules! m { () => { $crate::cli::main() } }", &[(1, "crate::cli::main")]);
-    judge(make, "#[serde(with = \"text\")] #[derive(crate::api::Schema)] struct S;", &[(1, "crate::api::Schema")]);
-    judge(make, "use yepiao::cli;", &[(1, "crate::cli")]);
-    judge(make, "use crate::r#cli;", &[(1, "crate::cli")]);
-    judge(make, "pub(in crate::cli) fn f() {}", &[(1, "crate::cli")]);
-    judge(
-        make,
-        "use crate as everything; use super::super::super as all; use crate::*;",
-        &[(1, "crate"), (1, "crate"), (1, "crate::*")],
-    );
-    judge(make, "use crate::{self, crypto}; use super::super::super::*;", &[(1, "crate"), (1, "crate::*")]);
-    judge(make, "use crate::elsewhere::f;", &[(1, "crate::elsewhere::f")]);
-    judge("src/elsewhere.rs", "fn f() {}", &[(1, "src/elsewhere.rs")]);
-    judge(make, "use crate::assembly::course;", &[(1, "crate::assembly::course")]);
-    judge("src/assembly/course/mod.rs", "use crate::{election, store};", &[(1, "crate::store")]);
-    judge(RELEASED_PATHS, "pub use crate::assembly::course;", &[]);
-    judge("src/crypto/hash.rs", "use crate::election::json;", &[(1, "crate::election::json")]);
-    judge("src/flows/voting/cast.rs", "use crate::{store, election, api};", &[(1, "crate::api")]);
-    judge(
-        "src/cli/verify.rs",
-        "use crate::{election::audit, crypto, cli::lang, store, flows};",
-        &[(1, "crate::store"), (1, "crate::flows")],
-    );
-    judge("src/cli/trustee/sign.rs", "use crate::api;", &[(1, "crate::api")]);
-    judge("src/cli/serve.rs", "use crate::{api, flows, store};", &[]);
+fn a_forbidden_path_is_found_however_it_is_written() {
+    let file = "crates/flows/src/owners/rolls/lookup.rs";
+    for source in [
+        "use crate::voting::X;",
+        "use crate::{base::{fields::Y, files}, voting::{X as harmless}};",
+        "use crate::{voting::X::{self as harmless}};",
+        "use super::super::super::voting::X;",
+        "use super::super::{super::voting::X, claims};",
+        "mod tests { mod deep { use super::super::super::super::super::voting::X; } }",
+        "fn f() { let x = Vec::<crate::voting::X>::new(); }",
+        "fn f() -> <crate :: voting :: X as Into<u8>>::Error {}",
+        "fn f() { assert!(matches!(x, crate::voting::X(_))); }",
+        "macro_rules! m { () => { $crate::voting::X() } }",
+        "#[derive(crate::voting::X)] struct S;",
+        "use crate::r#voting::X;",
+        "pub(in crate::voting::X) fn f() {}",
+    ] {
+        judge(file, source, &[(1, "yepiao_flows::voting::X")]);
+    }
+    judge(file, "use crate::{self as all, base}; use super::super::super::*;", &[(1, "yepiao_flows"), (1, "yepiao_flows::*")]);
+}
+
+#[test]
+fn commands_for_auditors_use_only_election_and_crypto() {
+    let verify = "src/cli/verify/mod.rs";
+    judge(verify, "use yepiao_election::audit; use crate::cli::files;", &[]);
+    judge(verify, "use yepiao_store::Pool;", &[(1, "yepiao_store::Pool")]);
+    judge("src/cli/trustee/sign.rs", "use crate::api;", &[(1, "yepiao::api")]);
+    judge("src/cli/service/serve.rs", "use yepiao_store::Pool;", &[]);
 }
 
 #[test]
 fn modules_within_a_layer_keep_their_order() {
-    judge("src/api/http/middleware.rs", "use crate::api::{http::problem, routes};", &[(1, "crate::api::routes")]);
-    judge("src/api/render/print/mod.rs", "fn f() { super::super::routes::openapi() }", &[(1, "crate::api::routes::openapi")]);
-    judge("src/api/server.rs", "use crate::api::routes;", &[]);
-    let card = "src/api/routes/owners/rolls/card.rs";
-    judge(card, "use crate::api::routes::owners::claims::Claim;", &[(1, "crate::api::routes::owners::claims::Claim")]);
-    judge(card, "use crate::api::routes::voting::rolls;", &[(1, "crate::api::routes::voting::rolls")]);
-    judge(card, "use crate::api::routes::owners;", &[(1, "crate::api::routes::owners")]);
-    judge(card, "use crate::api::routes;", &[(1, "crate::api::routes")]);
-    judge("src/api/routes/upkeep/demo.rs", "use super::system;", &[(1, "crate::api::routes::upkeep::system")]);
-    judge("src/api/routes/upkeep/mod.rs", "use super::voting::polls;", &[(1, "crate::api::routes::voting::polls")]);
-    judge(card, "use crate::api::{routes::owners::rolls::units, views::voters}; pub(in crate::api::routes) struct Card;", &[]);
-    let plan = "src/flows/voting/polls/plan.rs";
-    judge(plan, "use crate::flows::voting::{counting, log};", &[(1, "crate::flows::voting::counting")]);
-    judge(plan, "use crate::flows::voting;", &[(1, "crate::flows::voting")]);
-    judge("src/flows/voting/timeline.rs", "use crate::flows::voting::{counting, polls};", &[]);
+    let card = "crates/api-routes/src/owners/rolls/card.rs";
+    judge(card, "use crate::owners::claims::Claim;", &[(1, "yepiao_api_routes::owners::claims::Claim")]);
+    judge(card, "use crate::voting::rolls;", &[(1, "yepiao_api_routes::voting::rolls")]);
+    judge(card, "use crate::owners;", &[(1, "yepiao_api_routes::owners")]);
+    judge(card, "use crate;", &[(1, "yepiao_api_routes")]);
+    judge("crates/api-routes/src/upkeep/demo.rs", "use super::system;", &[(1, "yepiao_api_routes::upkeep::system")]);
+    judge("crates/api-routes/src/upkeep/mod.rs", "use super::voting::polls;", &[(1, "yepiao_api_routes::voting::polls")]);
+    judge(card, "use crate::owners::rolls::units; use yepiao_api::views; pub(crate) struct Card;", &[]);
+    let plan = "crates/flows/src/voting/polls/plan.rs";
+    judge(plan, "use crate::voting::{counting, log};", &[(1, "yepiao_flows::voting::counting")]);
+    judge(plan, "use crate::voting;", &[(1, "yepiao_flows::voting")]);
+    judge("crates/flows/src/voting/timeline.rs", "use crate::voting::{counting, polls};", &[]);
 }
 
 #[test]
 fn a_flow_names_no_later_area() {
     for (own, area) in AREAS.iter().enumerate() {
         for (other, named) in AREAS.iter().enumerate() {
-            let found = violations(&format!("src/flows/{area}/one.rs"), &format!("use crate::flows::{named}::other;"));
+            let found = violations(&format!("crates/flows/src/{area}/one.rs"), &format!("use crate::{named}::other;"));
             assert_eq!(found.len(), usize::from(other > own), "{area} names {named}");
         }
     }
-    let staff = "src/flows/accounts/staff.rs";
-    judge(staff, "fn f() { super::super::voting::polls::lock() }", &[(1, "crate::flows::voting::polls::lock")]);
-    judge(staff, "use crate::flows; use crate::flows::*;", &[(1, "crate::flows"), (1, "crate::flows::*")]);
-    judge(staff, "use crate::flows::{CommunityAccess, reactions}; pub(in crate::flows) fn f() {}", &[]);
-    judge(REACTIONS, "use crate::flows::{base::fields, upkeep::retention};", &[]);
-    judge("src/flows/base/fields.rs", "use crate::flows::{Context, Right};", &[(1, "crate::flows::Right")]);
-    let head = "src/flows/mod.rs";
+    let staff = "crates/flows/src/accounts/staff.rs";
+    judge(staff, "fn f() { super::super::voting::polls::lock() }", &[(1, "yepiao_flows::voting::polls::lock")]);
+    judge(staff, "use crate; use crate::*;", &[(1, "yepiao_flows"), (1, "yepiao_flows::*")]);
+    judge(staff, "use crate::{CommunityAccess, reactions}; pub(in crate) fn f() {}", &[]);
+    judge(REACTIONS, "use crate::{base::fields, upkeep::retention};", &[]);
+    judge("crates/flows/src/base/fields.rs", "use crate::{Context, Right};", &[(1, "yepiao_flows::Right")]);
+    let head = "crates/flows/src/lib.rs";
     judge(
         head,
         "pub(crate) use voting::polls::Poll; use self::owners::rolls;",
-        &[(1, "voting::polls::Poll"), (1, "crate::flows::owners::rolls")],
+        &[(1, "voting::polls::Poll"), (1, "yepiao_flows::owners::rolls")],
     );
     judge(head, "pub(crate) mod voting; use accounts::roles::Right; use base::vault::Vault;", &[]);
 }
 
 #[test]
 fn a_module_outside_the_areas_is_seen() {
-    for file in ["src/flows/cast.rs", "src/store/misc/ballot.rs", "src/api/routes/polls/mod.rs"] {
+    for file in ["crates/flows/src/cast.rs", "crates/store/src/misc/ballot.rs", "crates/api-routes/src/polls/mod.rs"] {
         judge(file, "", &[(1, file)]);
     }
 }
 
 #[test]
 fn what_a_layer_may_not_touch_is_seen_in_every_disguise() {
-    let tally = "src/election/tally.rs";
+    let tally = "crates/election/src/tally.rs";
     judge(tally, "use std::fs::File;", &[(1, "std::fs::File")]);
     judge(
         tally,
@@ -574,16 +548,16 @@ fn what_a_layer_may_not_touch_is_seen_in_every_disguise() {
     judge(tally, "extern crate getrandom as dice;", &[(1, "getrandom")]);
     judge(tally, "use rand_core::OsRng;", &[(1, "rand_core::OsRng")]);
     judge(tally, "fn f() { draw(&mut OsRng) }", &[(1, "OsRng")]);
-    judge("src/crypto/proof.rs", "use curve25519_dalek::Scalar;", &[(1, "curve25519_dalek::Scalar")]);
-    judge("src/crypto/group.rs", "use curve25519_dalek::Scalar;", &[]);
+    judge("crates/crypto/src/proof.rs", "use curve25519_dalek::Scalar;", &[(1, "curve25519_dalek::Scalar")]);
+    judge("crates/crypto/src/group.rs", "use curve25519_dalek::Scalar;", &[]);
     judge(
         "src/cli/serve.rs",
         "use diesel::prelude::*; use actix_web::App; use utoipa::OpenApi;",
         &[(1, "diesel::prelude::*"), (1, "actix_web::App"), (1, "utoipa::OpenApi")],
     );
-    judge("src/store/base/schema.rs", "diesel::table! { polls (id) { id -> Text, } } use diesel_derives::X;", &[]);
-    judge("src/api/ballots.rs", "use actix_web::web; use utoipa_actix_web::App; use std::time::Instant;", &[]);
-    judge("src/flows/voting/cast.rs", "use std::time::SystemTime;", &[(1, "std::time::SystemTime")]);
+    judge("crates/store/src/base/schema.rs", "diesel::table! { polls (id) { id -> Text, } } use diesel_derives::X;", &[]);
+    judge("crates/api/src/ballots.rs", "use actix_web::web; use utoipa_actix_web::App; use std::time::Instant;", &[]);
+    judge("crates/flows/src/voting/cast.rs", "use std::time::SystemTime;", &[(1, "std::time::SystemTime")]);
     let whole_std = violations(tally, "use std as s;");
     assert!(whole_std.iter().any(|violation| violation.rule.contains("files")), "{whole_std:?}");
     assert!(!violations(tally, "use std::*;").is_empty());
@@ -591,7 +565,7 @@ fn what_a_layer_may_not_touch_is_seen_in_every_disguise() {
 
 #[test]
 fn what_is_no_path_is_left_alone() {
-    let tally = "src/election/tally.rs";
+    let tally = "crates/election/src/tally.rs";
     judge(tally, "//! crate::cli is above\n/// `std::fs::read` reads\n/* use crate::api; /* std::env */ */ fn f() {}", &[]);
     judge(
         tally,
@@ -610,6 +584,6 @@ fn what_is_no_path_is_left_alone() {
 
 #[test]
 fn a_violation_says_where_and_why() {
-    let found = violations("src/election/tally.rs", "\nuse crate::cli::main;");
-    assert_eq!(found[0].to_string(), "src/election/tally.rs:2: crate::cli::main: election may not name cli, which is above it");
+    let found = violations("crates/election/src/tally.rs", "\nuse std::fs;");
+    assert_eq!(found[0].to_string(), "crates/election/src/tally.rs:2: std::fs: crypto, election and assembly know no files");
 }

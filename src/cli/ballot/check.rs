@@ -3,16 +3,16 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgMatches, Command, value_parser};
+use yepiao_election::ballot::check::check;
+use yepiao_election::ballot::hints::{HintedBallot, check_batch};
+use yepiao_election::ballot::tracker;
+use yepiao_election::credential::CredentialList;
+use yepiao_election::language::Language;
 
 use super::{election, election_argument, file, path};
 use crate::cli::terminal::{complain, print, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, files};
-use crate::election::ballot::check::check;
-use crate::election::ballot::hints::{HintedBallot, check_batch};
-use crate::election::ballot::tracker;
-use crate::election::credential::CredentialList;
-use crate::election::language::Language;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("check")

@@ -4,21 +4,21 @@ use std::io::Write as _;
 use std::path::Path;
 
 use clap::{ArgMatches, Command};
+use yepiao_crypto::group::Point;
+use yepiao_crypto::seed::Seed;
+use yepiao_election::ballot::hints::Hints;
+use yepiao_election::ballot::make::{Sealer, Selection};
+use yepiao_election::ballot::tracker;
+use yepiao_election::credential::PrivateCredential;
+use yepiao_election::json;
+use yepiao_election::language::Language;
+use yepiao_election::parameters::Question;
 use zeroize::Zeroizing;
 
 use super::{election, election_argument, file, path};
 use crate::cli::terminal::{complain, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, files};
-use crate::crypto::group::Point;
-use crate::crypto::seed::Seed;
-use crate::election::ballot::hints::Hints;
-use crate::election::ballot::make::{Sealer, Selection};
-use crate::election::ballot::tracker;
-use crate::election::credential::PrivateCredential;
-use crate::election::json;
-use crate::election::language::Language;
-use crate::election::parameters::Question;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("make")

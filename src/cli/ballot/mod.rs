@@ -3,21 +3,20 @@
 mod check;
 mod make;
 
-#[cfg(feature = "service")]
-pub(super) use make::read_choices;
-
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgMatches, Command, value_parser};
+#[cfg(feature = "service")]
+pub(super) use make::read_choices;
+use yepiao_election::archive::{Payload, Reader};
+use yepiao_election::credential::CredentialList;
+use yepiao_election::language::Language;
+use yepiao_election::parameters::Election;
 
 use super::terminal::shown;
 use super::text::Chinese as _;
 use super::verify::{Input, Obstacle};
 use super::{Exit, Unusable, files};
-use crate::election::archive::{Payload, Reader};
-use crate::election::credential::CredentialList;
-use crate::election::language::Language;
-use crate::election::parameters::Election;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("ballot")

@@ -4,6 +4,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgMatches, Command, value_parser};
+use yepiao_election::language::Language;
+use yepiao_election::participants::registrar::{PrivateList, Voters};
 
 use super::confirm::{Stated, stated};
 use super::files::{as_utf8, fault};
@@ -11,8 +13,6 @@ use super::terminal::{flowing, print, printable, shown};
 use super::text::Chinese as _;
 use super::vault::{self, NewVault, Vault};
 use super::{Exit, Unusable, passphrase, random};
-use crate::election::language::Language;
-use crate::election::participants::registrar::{PrivateList, Voters};
 
 /// The longest `voters.json`: 200,000 voters.
 const LONGEST: u64 = 64 << 20;

@@ -1,13 +1,13 @@
 //! The estate's second vote: one of three property companies. It is announced, and whoever likes can hold it from there.
 
 use serde_json::{Value, json};
+use yepiao_election::time::DAY_MS;
 
 use super::days::Days;
 use super::people::text;
 use super::road::notice;
 use super::stage::{Stage, day, rfc3339};
 use crate::cli::Unusable;
-use crate::election::time::DAY_MS;
 
 /// Days from the end of the first voting to the beginning of this one.
 const PAUSE: i64 = 10;

@@ -5,20 +5,20 @@ use std::io::Cursor;
 
 use chacha20::ChaCha20Rng;
 use serde_json::{Value, json};
+use yepiao_assembly::course::Phase;
+use yepiao_election::json::to_canonical;
+use yepiao_election::log::closing::Closing;
+use yepiao_election::outcome::reading_label;
+use yepiao_election::participants::custody::Custody;
+use yepiao_election::record::{Record, audit, files};
+use yepiao_election::rules::BlankBallots;
 
 use super::folder::Trustee;
 use super::people::{list, number, secret, text};
 use super::stage::Stage;
 use super::trustees::wrong;
 use super::{objections, paper, road};
-use crate::assembly::course::Phase;
 use crate::cli::Unusable;
-use crate::election::json::to_canonical;
-use crate::election::log::closing::Closing;
-use crate::election::outcome::reading_label;
-use crate::election::participants::custody::Custody;
-use crate::election::record::{Record, audit, files};
-use crate::election::rules::BlankBallots;
 
 /// The places of the trustees who come: two are enough.
 const COME: [u64; 2] = [1, 3];

@@ -1,11 +1,11 @@
 //! When what happens in the demo: every legal period is waited for, and today the voting has some days left.
 
 use jiff::civil::Date;
+use yepiao_assembly::plan::Planner;
+use yepiao_election::rules::{BuiltIn, Calendar, CalendarFault, Period, RuleSet, Rules};
+use yepiao_election::time::{DAY_MS, HOUR_MS};
 
 use super::turnout::BY_DAY;
-use crate::assembly::plan::Planner;
-use crate::election::rules::{BuiltIn, Calendar, CalendarFault, Period, RuleSet, Rules};
-use crate::election::time::{DAY_MS, HOUR_MS};
 
 /// Owners vote for so many.
 const VOTING: i64 = 14;

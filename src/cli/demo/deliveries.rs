@@ -1,12 +1,12 @@
 //! The slips go to the doors in the days before the voting: the canvasser takes her buildings, two members share the others.
 
 use serde_json::json;
+use yepiao_election::time::DAY_MS;
 
 use super::people::{list, number};
 use super::stage::{Stage, rfc3339};
 use super::voting::Slip;
 use crate::cli::Unusable;
-use crate::election::time::DAY_MS;
 
 /// Days that the delivery takes.
 const DAYS: usize = 3;

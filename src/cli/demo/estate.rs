@@ -1,16 +1,16 @@
 //! The estate's story up to the day on which the visitor arrives.
 
 use chacha20::ChaCha20Rng;
+use yepiao_assembly::course::Phase;
+use yepiao_election::parameters::Election;
+use yepiao_election::time::{DAY_MS, HOUR_MS};
 
 use super::days::Days;
 use super::folder::{Slip, Trustee};
 use super::stage::Stage;
 use super::turnout::{self, Turnout};
 use super::{deliveries, objections, opening, paper, road, roll, voting};
-use crate::assembly::course::Phase;
 use crate::cli::Unusable;
-use crate::election::parameters::Election;
-use crate::election::time::{DAY_MS, HOUR_MS};
 
 /// From 10:00, when the voting begins, to 19:00, when owners are at home; in milliseconds.
 const TO_EVENING: i64 = 9 * HOUR_MS;

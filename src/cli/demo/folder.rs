@@ -5,11 +5,11 @@ use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
+use yepiao_election::language::Language;
 
 use crate::cli::Unusable;
 use crate::cli::files::fault;
 use crate::cli::terminal::shown;
-use crate::election::language::Language;
 
 const FORMAT: &str = "yepiao/demo/v1";
 /// By which the folder is known as the demo's.

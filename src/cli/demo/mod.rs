@@ -30,18 +30,21 @@ use std::time::Duration;
 
 use chacha20::ChaCha20Rng;
 use clap::{Arg, ArgMatches, Command, value_parser};
+use folder::{Folder, Reached, State};
+use people::{OFFICES, Person};
 use rand_core::Rng as _;
+use stage::Stage;
+use yepiao_api::{Job, JobFailure, Keys, Rates, Running, Service, Settings, Sms, SpareSlip, Time, Tour};
+use yepiao_api_routes::ROUTES;
+use yepiao_election::language::Language;
+use yepiao_election::serial::Serial;
+use yepiao_flows::voting::log::continuity::Replication;
 
 use super::client::Client;
 use super::service::describe_start_fault;
 use super::terminal::print;
 use super::{Exit, Unusable, random};
-use crate::api::{Job, JobFailure, Keys, Rates, Running, Service, Settings, Sms, SpareSlip, Time, Tour};
-use crate::election::language::Language;
-use crate::election::serial::Serial;
-use folder::{Folder, Reached, State};
-use people::{OFFICES, Person};
-use stage::Stage;
+use crate::pages::PAGES;
 
 /// Where it answers if nothing else is said.
 const PORT: u16 = 8080;
@@ -180,15 +183,17 @@ impl Demo {
     }
 
     fn open(&self) -> Result<Service, Unusable> {
-        let service =
-            Service::open(settings(&self.folder, &self.origin)).map_err(|fault| describe_start_fault(&fault, self.lang))?;
+        let service = Service::open(settings(&self.folder, &self.origin), Replication::Unknown, PAGES)
+            .map_err(|fault| describe_start_fault(&fault, self.lang))?;
         let service = service.with_version(super::version::label());
         Ok(service.with_tour(self.tour.clone()))
     }
 
     fn start(&mut self, service: Service) -> Result<(), Unusable> {
         self.running = Some(
-            service.start(&format!("127.0.0.1:{}", self.state.port)).map_err(|fault| describe_start_fault(&fault, self.lang))?,
+            service
+                .start(&format!("127.0.0.1:{}", self.state.port), ROUTES)
+                .map_err(|fault| describe_start_fault(&fault, self.lang))?,
         );
         Ok(())
     }

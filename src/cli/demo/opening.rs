@@ -2,6 +2,7 @@
 
 use chacha20::ChaCha20Rng;
 use serde_json::json;
+use yepiao_election::time::DAY_MS;
 
 use super::days::Days;
 use super::folder::Trustee;
@@ -9,7 +10,6 @@ use super::stage::{Stage, rfc3339};
 use super::trustees::{NAMES, NEEDED, make_key};
 use super::voting::{Slip, slips};
 use crate::cli::Unusable;
-use crate::election::time::DAY_MS;
 
 /// By how much a visitor may extend the voting, in milliseconds.
 const EXTENSION: i64 = 14 * DAY_MS;

@@ -7,14 +7,14 @@ use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
 use serde::Serialize;
 use serde_json::{Value, json};
+use yepiao_election::ballot::make::Selection;
+use yepiao_election::parameters::Question;
 
 use super::people::{Person, list, number, text};
 use super::stage::{Stage, rfc3339};
 use super::voting::{self, Slip};
 use crate::cli::Unusable;
 use crate::cli::client::Refused;
-use crate::election::ballot::make::Selection;
-use crate::election::parameters::Question;
 
 /// Envelopes from the printer.
 const PRINTED: usize = 80;

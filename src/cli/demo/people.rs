@@ -3,10 +3,10 @@
 use std::sync::{Mutex, PoisonError};
 
 use serde_json::{Value, json};
+use yepiao_election::language::Text;
 use zeroize::Zeroizing;
 
 use crate::cli::client::{Answer, Client, Refused};
-use crate::election::language::Text;
 
 /// What somebody is, the login, the name, and the phone.
 pub(super) struct Office {

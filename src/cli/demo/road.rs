@@ -2,6 +2,8 @@
 
 use rayon::prelude::*;
 use serde_json::{Value, json};
+use yepiao_election::rules::RuleSet;
+use yepiao_election::time::{DAY_MS, to_beijing_time};
 
 use super::days::{Days, RULES};
 use super::people::{OFFICES, Person, escaped, list, text};
@@ -9,8 +11,6 @@ use super::roll::FILE;
 use super::stage::{Stage, day, rfc3339};
 use super::{companies, objections, outbox};
 use crate::cli::Unusable;
-use crate::election::rules::RuleSet;
-use crate::election::time::{DAY_MS, to_beijing_time};
 
 /// Who stands, with the forms.
 const NOMINEES: &str = include_str!("nominees.json");

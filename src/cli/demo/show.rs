@@ -3,13 +3,13 @@
 use std::fmt::Write as _;
 
 use serde_json::Value;
+use yepiao_election::language::Language;
 
 use super::folder::{Folder, Reached, Slip, State};
 use super::people::{NEIGHBOUR, OFFICES};
 use crate::cli::client::{Client, Refused};
 use crate::cli::qr;
 use crate::cli::terminal::{flowing, hanging, pad, printable, shown};
-use crate::election::language::Language;
 
 /// The first words; `origin` if the demo will go on running.
 pub(super) fn beginning(origin: Option<&str>, lang: Language) -> String {

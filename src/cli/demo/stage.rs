@@ -3,13 +3,13 @@
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
+use yepiao_assembly::course::Phase;
+use yepiao_election::language::Language;
 
 use super::people::{CANVASSED, OFFICES, Office, Person, list, secret, text};
-use crate::assembly::course::Phase;
 use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
 use crate::cli::terminal::{hanging, print};
-use crate::election::language::Language;
 
 /// The longest that anything is waited for.
 const PATIENCE: Duration = Duration::from_secs(180);
@@ -206,5 +206,5 @@ pub(super) fn rfc3339(millis: i64) -> String {
 
 /// `2026-11-27`, in China.
 pub(super) fn day(millis: i64) -> String {
-    crate::election::time::to_beijing_time(millis).unwrap_or_default().date().to_string()
+    yepiao_election::time::to_beijing_time(millis).unwrap_or_default().date().to_string()
 }

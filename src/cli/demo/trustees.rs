@@ -3,13 +3,13 @@
 
 use chacha20::ChaCha20Rng;
 use serde_json::{Value, json};
+use yepiao_election::participants::ceremony::Shape;
+use yepiao_election::participants::custody::{Custody, Step, Table};
 
 use super::folder::Trustee;
 use super::people::{list, secret, text};
 use super::stage::Stage;
 use crate::cli::Unusable;
-use crate::election::participants::ceremony::Shape;
-use crate::election::participants::custody::{Custody, Step, Table};
 
 /// Who they are.
 pub(super) const NAMES: [&str; 3] = ["街道办事处", "社区居民委员会", "业主代表"];

@@ -7,6 +7,13 @@ use chacha20::ChaCha20Rng;
 use rand_core::{Rng as _, SeedableRng as _};
 use rayon::iter::{IntoParallelIterator as _, ParallelIterator as _};
 use serde_json::{Value, json};
+use yepiao_crypto::group::{Point, Scalar};
+use yepiao_crypto::seed::Seed;
+use yepiao_election::ballot::hints::Hints;
+use yepiao_election::ballot::make::{Sealer, Selection};
+use yepiao_election::json::to_canonical;
+use yepiao_election::parameters::{Election, Question};
+use yepiao_election::possession::Possession;
 use zeroize::Zeroizing;
 
 use super::people::{list, number, text};
@@ -15,13 +22,6 @@ use super::{outbox, roll};
 use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
 use crate::cli::vote::link::Link;
-use crate::crypto::group::{Point, Scalar};
-use crate::crypto::seed::Seed;
-use crate::election::ballot::hints::Hints;
-use crate::election::ballot::make::{Sealer, Selection};
-use crate::election::json::to_canonical;
-use crate::election::parameters::{Election, Question};
-use crate::election::possession::Possession;
 
 /// How many of a hundred owners want each candidate, from the first on the list. Five are wanted by more than half.
 const WANTED: [u32; 9] = [78, 20, 84, 12, 72, 88, 16, 75, 24];

@@ -16,7 +16,17 @@ mod online;
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+#[cfg(feature = "service")]
+pub(super) use online::proof;
 use serde_json::{Value, json};
+use yepiao_crypto::hash::Digest;
+use yepiao_election::audit::Status;
+use yepiao_election::language::Language;
+use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
+use yepiao_election::log::note::NoteKey;
+use yepiao_election::log::opening::Opening;
+use yepiao_election::log::receipt::{Receipt, ReceiptFault};
+use yepiao_election::parameters::Election;
 
 use super::files::as_utf8;
 use super::terminal::{hanging, json_line, print, printable, shown};
@@ -24,16 +34,6 @@ use super::text::Chinese;
 use super::vault::read_small;
 use super::verify::{BAD, GOOD, Within, check, kept_note, paint, read_note, receipt_within};
 use super::{Exit, Unusable};
-use crate::crypto::hash::Digest;
-use crate::election::audit::Status;
-use crate::election::language::Language;
-use crate::election::log::checkpoint::{Checkpoint, CheckpointFault};
-use crate::election::log::note::NoteKey;
-use crate::election::log::opening::Opening;
-use crate::election::log::receipt::{Receipt, ReceiptFault};
-use crate::election::parameters::Election;
-#[cfg(feature = "service")]
-pub(super) use online::proof;
 
 /// The longest opening, election and proof.
 const SMALL: u64 = 16 << 20;
@@ -290,7 +290,7 @@ impl Given<'_> {
 
 fn tracker(receipt: &Receipt) -> String {
     match &receipt.leaf.entry {
-        crate::election::log::leaf::Entry::Ballot { sha256, .. } => sha256.to_base64(),
+        yepiao_election::log::leaf::Entry::Ballot { sha256, .. } => sha256.to_base64(),
         // A receipt of anything else is refused when it is opened.
         _ => String::new(),
     }

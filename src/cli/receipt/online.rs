@@ -1,10 +1,11 @@
 //! Checks a receipt against a service: asks it for the checkpoint of its log and an inclusion proof.
 
+use yepiao_crypto::hash::Digest;
+
 use super::{ELECTION, Found, Given, OPENING, TEXT, hashes};
 use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
 use crate::cli::terminal::printable;
-use crate::crypto::hash::Digest;
 
 /// Origin and poll of a public page's address, or of a slip's: what is behind `#` is secret and not sent.
 fn address(text: &str) -> Option<(&str, &str)> {

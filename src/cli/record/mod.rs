@@ -5,18 +5,18 @@ use std::io::{self, BufWriter, Read, Seek, Write as _};
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use yepiao_election::archive::{Reader, Tip, Writer};
+use yepiao_election::json;
+use yepiao_election::language::Language;
+use yepiao_election::log::closing::Closing;
+use yepiao_election::participants::custody::{Contribution, SignedStatement};
+use yepiao_election::record::{Record, RecordStage, RecordWriter, ToDecrypt, files as names};
+use yepiao_election::tally::PartialDecryption;
 
 use super::terminal::{print, printable, shown};
 use super::text::Chinese as _;
 use super::verify::audited;
 use super::{Exit, Unusable, files, vault};
-use crate::election::archive::{Reader, Tip, Writer};
-use crate::election::json;
-use crate::election::language::Language;
-use crate::election::log::closing::Closing;
-use crate::election::participants::custody::{Contribution, SignedStatement};
-use crate::election::record::{Record, RecordStage, RecordWriter, ToDecrypt, files as names};
-use crate::election::tally::PartialDecryption;
 
 /// The longest signature and the longest part of the opening.
 const SIGNATURE: u64 = 4096;
@@ -193,8 +193,8 @@ fn write<R: Read + Seek + Send>(
 
 struct Failed(String);
 
-impl From<crate::election::record::RecordError> for Failed {
-    fn from(error: crate::election::record::RecordError) -> Self {
+impl From<yepiao_election::record::RecordError> for Failed {
+    fn from(error: yepiao_election::record::RecordError) -> Self {
         Self(error.to_string())
     }
 }

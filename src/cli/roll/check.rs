@@ -6,18 +6,18 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
-
-use super::{human, json};
-use crate::assembly::roll_import::{
+use yepiao_assembly::roll_import::{
     Decision, Estate, Field, HIDDEN_NUMBER, ImportRefusal, Mapping, WordMeaning, describe_missing_columns, preview_for_estate,
     read,
 };
+use yepiao_election::language::Language;
+use yepiao_election::roll::Counting;
+use yepiao_election::rules::{RuleSet, find_place};
+
+use super::{human, json};
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, files, seconds_since_1970};
-use crate::election::language::Language;
-use crate::election::roll::Counting;
-use crate::election::rules::{RuleSet, find_place};
 
 /// Where the roll's owners live: the local date decides who is a minor.
 const EAST: i8 = 8;

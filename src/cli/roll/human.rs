@@ -3,14 +3,15 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use crate::assembly::roll_import::{
+use yepiao_assembly::roll_import::{
     Correction, Field, Note, Preview, Repair, RowCode, RowPosition, Topic, Waiting, discreet_name,
 };
+use yepiao_election::language::Language;
+use yepiao_election::roll::{Finding, Roll, UnitUse};
+use yepiao_election::weight::SquareMetres;
+
 use crate::cli::terminal::{hanging, printable, shown};
 use crate::cli::text::{repaired, waits};
-use crate::election::language::Language;
-use crate::election::roll::{Finding, Roll, UnitUse};
-use crate::election::weight::SquareMetres;
 
 /// Corrections of one kind that are shown; all are in the JSON.
 const EXAMPLES: usize = 5;

@@ -1,10 +1,10 @@
 //! The report for machines: one JSON object in one line.
 
 use serde_json::{Value, json};
+use yepiao_assembly::roll_import::{Preview, RowPosition};
+use yepiao_election::roll::{Finding, Roll, UnitUse, masked_name};
 
-use crate::assembly::roll_import::{Preview, RowPosition};
 use crate::cli::terminal::json_line;
-use crate::election::roll::{Finding, Roll, UnitUse, masked_name};
 
 /// The format, for `yepiao roll check --help`. English in both languages, as the object itself.
 pub(super) const DESCRIPTION: &str = r#"JSON (--json): one object in one line on stdout. Lines are those of the

@@ -6,9 +6,9 @@ mod json;
 mod template;
 
 use clap::{ArgMatches, Command};
+use yepiao_election::language::Language;
 
 use super::{Exit, Unusable};
-use crate::election::language::Language;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("roll")

@@ -3,12 +3,12 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgMatches, Command, value_parser};
+use yepiao_assembly::roll_import::template;
+use yepiao_election::language::Language;
 
-use crate::assembly::roll_import::template;
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{print, shown};
 use crate::cli::{Exit, Unusable};
-use crate::election::language::Language;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("template").about(lang.pick("写出一份空白的名册模板（.xlsx）", "write an empty roll (.xlsx) to fill in")).arg(

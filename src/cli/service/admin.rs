@@ -3,17 +3,17 @@
 use std::path::PathBuf;
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use yepiao_api::{Provider, Service};
+use yepiao_assembly::message::set::TemplateSet;
+use yepiao_election::language::Language;
+use yepiao_election::log::note::Note;
+use yepiao_flows::voting::log::RestoreVerdict;
 
 use super::restore::describe_undone_changes;
 use super::{describe_start_fault, erase, options, sms};
-use crate::api::{Provider, Service};
-use crate::assembly::message::set::TemplateSet;
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::verify::kept_note;
 use crate::cli::{Exit, Unusable, files};
-use crate::election::language::Language;
-use crate::election::log::note::Note;
-use crate::flows::voting::log::RestoreVerdict;
 
 pub(super) fn command(lang: Language) -> Command {
     let invite = options::with_service(Command::new("invite"), lang)
@@ -274,7 +274,7 @@ fn describe_possible_loss(poll: &str, verdict: Option<&RestoreVerdict>, lang: La
 
 /// Formats the time of the backup's last log entry. Without an entry, returns "the voting began".
 fn format_last_entry_time(since: Option<i64>, lang: Language) -> String {
-    let [zh, en] = since.map_or_else(|| ["投票开始", "the voting began"].map(String::from), crate::api::describe_time);
+    let [zh, en] = since.map_or_else(|| ["投票开始", "the voting began"].map(String::from), yepiao_api::describe_time);
     if lang == Language::Chinese { zh } else { en }
 }
 

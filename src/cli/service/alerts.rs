@@ -1,12 +1,12 @@
 //! The option `--alert-url`, and `yepiao admin alert-test`.
 
 use clap::{Arg, ArgMatches, Command};
+use yepiao_api::AlertWebhook;
+use yepiao_election::language::{Language, Text};
 
-use crate::api::AlertWebhook;
 use crate::cli::service::options;
 use crate::cli::terminal::print;
 use crate::cli::{Exit, Unusable};
-use crate::election::language::{Language, Text};
 
 pub(super) fn url_arg(lang: Language) -> Arg {
     Arg::new("alert-url").long("alert-url").env("YEPIAO_ALERT_URL").hide_env_values(true).value_name("URL").help(lang.pick(

@@ -6,17 +6,17 @@ use std::path::{Path, PathBuf};
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use ring::digest::{Context, SHA256};
 use tempfile::NamedTempFile;
+use yepiao_api::describe_lack_of_room;
+use yepiao_election::language::Language;
+use yepiao_flows::accounts::audit::{self, ChainStatus};
+use yepiao_flows::upkeep::moving;
+use yepiao_store::base::identity;
+use yepiao_store::{self as store, BackupFault, Connection};
 
 use super::{options, rotate};
-use crate::api::describe_lack_of_room;
 use crate::cli::files::fault;
 use crate::cli::terminal::{complain, print, shown};
 use crate::cli::{Exit, Unusable};
-use crate::election::language::Language;
-use crate::flows::accounts::audit::{self, ChainStatus};
-use crate::flows::upkeep::moving;
-use crate::store::base::identity;
-use crate::store::{self, BackupFault, Connection};
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_database(Command::new("backup"), lang)

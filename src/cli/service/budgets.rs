@@ -1,9 +1,8 @@
 //! The options that limit SMS and files.
 
 use clap::{Arg, ArgMatches, Command, value_parser};
-
-use crate::election::language::Language;
-use crate::flows::base::budgets::{Limits, MAX_LIMIT};
+use yepiao_election::language::Language;
+use yepiao_flows::base::budgets::{Limits, MAX_LIMIT};
 
 /// Adds the options.
 pub(super) fn with_limits(command: Command, lang: Language) -> Command {

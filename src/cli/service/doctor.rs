@@ -1,15 +1,15 @@
-//! `yepiao doctor`: prints the findings of [`crate::api::background::checks`], one per line.
+//! `yepiao doctor`: prints the findings of [`yepiao_api::background::checks`], one per line.
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
+use yepiao_api::background::checks::{self, Finding, KeyedSetup, Level, Setup};
+use yepiao_api::{Keys, SmsSender, check_identity};
+use yepiao_election::language::Language;
+use yepiao_flows::base::secrets::Secrets;
+use yepiao_flows::base::vault::Vault;
 
-use crate::api::background::checks::{self, Finding, KeyedSetup, Level, Setup};
-use crate::api::{Keys, SmsSender, check_identity};
 use crate::cli::service::{options, sms};
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable};
-use crate::election::language::Language;
-use crate::flows::base::secrets::Secrets;
-use crate::flows::base::vault::Vault;
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("doctor"), lang)

@@ -1,13 +1,13 @@
 //! `yepiao admin erase-community`: erases an estate that leaves the service.
 
 use clap::{Arg, ArgMatches, Command};
+use yepiao_api::Service;
+use yepiao_election::language::{Language, Text};
+use yepiao_flows::upkeep::retention::estate::EraseOutcome;
 
 use super::{describe_start_fault, options};
-use crate::api::Service;
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable};
-use crate::election::language::{Language, Text};
-use crate::flows::upkeep::retention::estate::EraseOutcome;
 
 pub(super) fn command(lang: Language) -> Command {
     let confirm = lang.pick("小区的名称；不写就只看要删什么", "the estate's name; without it, only says what would be erased");

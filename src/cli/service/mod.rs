@@ -21,10 +21,10 @@ mod sms;
 mod time_stamps;
 
 use clap::{ArgMatches, Command};
+use yepiao_api::StartFault;
+use yepiao_election::language::Language;
 
 use super::{Exit, Unusable, demo, vote};
-use crate::api::StartFault;
-use crate::election::language::Language;
 
 /// All commands that need the feature `service`. `cli/absent.rs` lists their names for builds without that feature.
 pub(super) fn commands(lang: Language) -> [Command; 13] {

@@ -2,13 +2,13 @@
 
 use clap::{Arg, ArgMatches, Command};
 use rand_core::Rng as _;
+use yepiao_election::language::Language;
+use yepiao_flows::upkeep::moving::{self, MoveFault, MoveOutcome};
+use yepiao_store::{self as store, Connection};
 
 use super::{describe_start_fault, options};
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable, random};
-use crate::election::language::Language;
-use crate::flows::upkeep::moving::{self, MoveFault, MoveOutcome};
-use crate::store::{self, Connection};
 
 pub(super) fn command(lang: Language) -> Command {
     let to = Arg::new("to").long("to").env("YEPIAO_MOVE_TO").hide_env_values(true).value_name("URL").required(true);

@@ -4,16 +4,17 @@ use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use yepiao_api::{BackupFolder, Keys, Rates, Service, Settings, Site, Sms, Time};
+use yepiao_assembly::message::set::TemplateSet;
+use yepiao_election::language::Language;
+use yepiao_election::rules::{HolidayTable, RulesFault};
+use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_store::{self as store, Connection, Link};
 use zeroize::Zeroizing;
 
-use crate::api::{BackupFolder, Keys, Rates, Service, Settings, Site, Sms, Time};
-use crate::assembly::message::set::TemplateSet;
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::{Exit, Unusable, files};
-use crate::election::language::Language;
-use crate::election::rules::{HolidayTable, RulesFault};
-use crate::flows::voting::log::continuity::Replication;
-use crate::store::{self, Connection, Link};
+use crate::pages::PAGES;
 
 /// Adds the option `--database`.
 pub(super) fn with_database(command: Command, lang: Language) -> Command {
@@ -328,7 +329,7 @@ pub(super) fn replication(matches: &ArgMatches) -> Replication {
 
 /// Opens the service that the options describe.
 pub(super) fn service(matches: &ArgMatches, lang: Language) -> Result<Service, Unusable> {
-    let open_result = Service::open_with_replication(settings(matches, lang)?, replication(matches));
+    let open_result = Service::open(settings(matches, lang)?, replication(matches), PAGES);
     Ok(open_result
         .map_err(|fault| super::describe_start_fault(&fault, lang))?
         .with_version(crate::cli::version::label())

@@ -3,12 +3,13 @@
 use std::path::PathBuf;
 
 use clap::{Arg, ArgMatches, Command, value_parser};
+use yepiao_crypto::hash::Digest;
+use yepiao_election::language::Language;
 
 use crate::cli::files::NewFile;
 use crate::cli::terminal::print;
 use crate::cli::{Exit, Unusable, version};
-use crate::crypto::hash::Digest;
-use crate::election::language::Language;
+use crate::pages::PAGES;
 
 pub(super) fn command(lang: Language) -> Command {
     let out = Arg::new("out").long("out").value_name("DIR").value_parser(value_parser!(PathBuf));
@@ -22,7 +23,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         "这个程序没有网页；请先运行 npm ci --prefix src/web，再重新编译",
         "this program has no pages; run npm ci --prefix src/web and compile again",
     );
-    let pages = crate::api::offline_pages(version::label()).ok_or_else(|| Unusable(without.into()))?;
+    let pages = yepiao_api::offline_pages(PAGES, version::label()).ok_or_else(|| Unusable(without.into()))?;
     if let Some(folder) = matches.get_one::<PathBuf>("out") {
         let paths: Vec<PathBuf> = pages.iter().map(|(name, _)| folder.join(name)).collect();
         // Write all files completely before renaming any of them to its final name.

@@ -10,16 +10,16 @@ use clap::{Arg, ArgMatches, Command, value_parser};
 use rand_core::Rng as _;
 use ring::digest::{SHA256, digest};
 use tempfile::TempPath;
+use yepiao_api::describe_time;
+use yepiao_election::language::Language;
+use yepiao_store::voting::restoration;
+use yepiao_store::{self as store, Connection, StoreError};
 
 use super::backup::{create_temp_file_beside, describe_backup_fault, sync_and_rename, verify_audit_log};
 use super::{describe_start_fault, options};
-use crate::api::describe_time;
 use crate::cli::files::{fault, read};
 use crate::cli::terminal::{print, shown};
 use crate::cli::{Exit, Unusable, random, seconds_since_1970};
-use crate::election::language::Language;
-use crate::store::voting::restoration;
-use crate::store::{self, Connection, StoreError};
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_database(Command::new("restore"), lang)

@@ -5,17 +5,17 @@ use std::path::Path;
 use std::time::Duration;
 
 use clap::ArgMatches;
+use yepiao_api::BackupFolder;
+use yepiao_election::language::Language;
+use yepiao_flows::accounts::audit;
+use yepiao_flows::upkeep::moving;
+use yepiao_store::{self as store, DumpFault, Millis};
 
-use crate::api::BackupFolder;
 use crate::cli::files::fault;
 use crate::cli::service::backup::{check_room, copy_sqlite, save_and_report, verify_audit_log};
 use crate::cli::service::{describe_start_fault, options};
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::{Exit, Unusable, seconds_since_1970};
-use crate::election::language::Language;
-use crate::flows::accounts::audit;
-use crate::flows::upkeep::moving;
-use crate::store::{self, DumpFault, Millis};
 
 const DEFAULT_KEEP_COUNT: usize = 14;
 /// The file name prefix of a backup that is not verified yet.

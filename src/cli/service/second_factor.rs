@@ -1,15 +1,15 @@
 //! `yepiao admin second-factor`, `sign-in-code` and `set-phone`: the switch, and help for staff whom no SMS reaches.
 
 use clap::{Arg, ArgMatches, Command};
+use yepiao_api::{Service, SmsFault};
+use yepiao_assembly::message::set::StaffText;
+use yepiao_election::language::Language;
+use yepiao_flows::accounts::second_factor::Readiness;
+use yepiao_flows::owners::codes::staff::OPERATOR_CODE_MINUTES;
 
 use super::{describe_start_fault, options, sms};
-use crate::api::{Service, SmsFault};
-use crate::assembly::message::set::StaffText;
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable};
-use crate::election::language::Language;
-use crate::flows::accounts::second_factor::Readiness;
-use crate::flows::owners::codes::staff::OPERATOR_CODE_MINUTES;
 
 pub(super) fn commands(lang: Language) -> [Command; 3] {
     let command = |name: &'static str, zh, en| options::with_service(Command::new(name), lang).about(lang.pick(zh, en));

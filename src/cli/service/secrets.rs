@@ -5,12 +5,12 @@ use std::path::PathBuf;
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use tempfile::NamedTempFile;
+use yepiao_election::language::Language;
 use zeroize::Zeroizing;
 
 use crate::cli::files::fault;
 use crate::cli::terminal::{print, shown};
 use crate::cli::{Exit, Unusable, random};
-use crate::election::language::Language;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("secrets")
@@ -30,7 +30,7 @@ pub(super) fn command(lang: Language) -> Command {
 pub(super) fn generate(is_test: bool, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let day = jiff::Timestamp::from_second(i64::try_from(crate::cli::seconds_since_1970(lang)?).unwrap_or(0));
     let id = day.map_or_else(|_| "k1".into(), |day| day.to_string().chars().take(10).collect::<String>());
-    Ok(crate::flows::base::secrets::generate(&mut random(lang)?, &id, is_test))
+    Ok(yepiao_flows::base::secrets::generate(&mut random(lang)?, &id, is_test))
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {

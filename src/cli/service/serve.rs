@@ -2,12 +2,13 @@
 
 use clap::{Arg, ArgMatches, Command, value_parser};
 use tracing_subscriber::EnvFilter;
+use yepiao_api_routes::ROUTES;
+use yepiao_election::language::Language;
+use yepiao_flows::base::cache::DEFAULT_CACHE_BYTES;
 
 use super::{describe_start_fault, options};
 use crate::cli::terminal::complain;
 use crate::cli::{Exit, Unusable};
-use crate::election::language::Language;
-use crate::flows::base::cache::DEFAULT_CACHE_BYTES;
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("serve"), lang)
@@ -52,11 +53,22 @@ pub(super) fn command(lang: Language) -> Command {
         )
 }
 
+/// Lets a filter name a layer as a module of `yepiao`, as in `yepiao::api=debug`, although each layer is a crate of its own.
+///
+/// A target matches by prefix, so `yepiao` covers all crates, and `yepiao_api` also covers the routes.
+fn translate_log_filter(filter: &str) -> String {
+    filter
+        .replace("yepiao::api::routes", "yepiao_api_routes")
+        .replace("yepiao::api", "yepiao_api")
+        .replace("yepiao::flows", "yepiao_flows")
+}
+
 /// Sets up logging to standard error, with one line per event.
 fn init_logging(matches: &ArgMatches, lang: Language) -> Result<(), Unusable> {
     let filter = matches.get_one::<String>("log").map_or("info", String::as_str);
-    let filter =
-        EnvFilter::builder().parse(filter).map_err(|_| Unusable(lang.pick("--log: 写法不对", "--log: not a filter").into()))?;
+    let filter = EnvFilter::builder()
+        .parse(translate_log_filter(filter))
+        .map_err(|_| Unusable(lang.pick("--log: 写法不对", "--log: not a filter").into()))?;
     let builder = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).with_ansi(false);
     let init_result = match matches.get_one::<String>("log-format").map(String::as_str) {
         Some("json") => builder.json().flatten_event(true).try_init(),
@@ -80,8 +92,40 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let service = service.with_alert_webhook(alert_webhook).with_stamp_authority(authority);
     let cache_bytes = matches.get_one::<u64>("cache-mib").map_or(DEFAULT_CACHE_BYTES, |mib| mib.saturating_mul(1 << 20));
     let service = service.with_cache_bytes(cache_bytes);
-    let running_service = service.start(listen_address).map_err(|fault| describe_start_fault(&fault, lang))?;
+    let running_service = service.start(listen_address, ROUTES).map_err(|fault| describe_start_fault(&fault, lang))?;
     complain(&format!("{} http://{}", lang.pick("正在监听", "listening on"), running_service.address()));
     running_service.wait().map_err(|fault| describe_start_fault(&fault, lang))?;
     Ok(Exit::Good)
+}
+
+#[cfg(test)]
+mod tests {
+    use tracing::Level;
+
+    use super::*;
+
+    /// Returns whether the filter lets through debug events of the API, its routes and the flows.
+    fn enabled_layers(filter: &str) -> [bool; 3] {
+        let subscriber = tracing_subscriber::fmt().with_env_filter(translate_log_filter(filter)).finish();
+        tracing::subscriber::with_default(subscriber, || {
+            [
+                tracing::enabled!(target: "yepiao_api::http::middleware", Level::DEBUG),
+                tracing::enabled!(target: "yepiao_api_routes::voting", Level::DEBUG),
+                tracing::enabled!(target: "yepiao_flows::voting", Level::DEBUG),
+            ]
+        })
+    }
+
+    #[test]
+    fn log_filters_of_earlier_releases_select_the_same_layers() {
+        for (filter, expected) in [
+            ("yepiao=debug", [true, true, true]),
+            ("warn,yepiao::api=debug", [true, true, false]),
+            ("yepiao::api::http=debug", [true, false, false]),
+            ("yepiao::api::routes=off,yepiao::api=debug", [true, false, false]),
+            ("yepiao::flows::voting=debug", [false, false, true]),
+        ] {
+            assert_eq!(enabled_layers(filter), expected, "{filter}");
+        }
+    }
 }

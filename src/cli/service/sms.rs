@@ -3,13 +3,13 @@
 use std::io::{BufRead as _, IsTerminal as _, Read as _};
 
 use clap::{Arg, ArgMatches, Command};
+use yepiao_api::{Keys, Provider, ProviderSettings, Service, SmsFault, SmsSender, StartFault, Way};
+use yepiao_election::language::Language;
 use zeroize::Zeroizing;
 
 use super::{describe_start_fault, options};
-use crate::api::{Keys, Provider, ProviderSettings, Service, SmsFault, SmsSender, StartFault, Way};
 use crate::cli::terminal::{complain, print, printable};
 use crate::cli::{Exit, Unusable};
-use crate::election::language::Language;
 
 /// The longest line that is read as a phone number, in bytes.
 const MAX_LINE_BYTES: u64 = 200;

@@ -1,9 +1,8 @@
 //! The option `--tsa-url`.
 
 use clap::{Arg, ArgMatches};
-
-use crate::api::StampAuthority;
-use crate::election::language::{Language, Text};
+use yepiao_api::StampAuthority;
+use yepiao_election::language::{Language, Text};
 
 pub(super) fn url_arg(lang: Language) -> Arg {
     Arg::new("tsa-url").long("tsa-url").env("YEPIAO_TSA_URL").hide_env_values(true).value_name("URL").help(lang.pick(

@@ -7,25 +7,24 @@ mod poll;
 use std::fs::File;
 use std::io::{BufWriter, Seek as _, Write as _};
 
+use log::Log;
+use poll::Poll;
 use rayon::prelude::*;
+use yepiao_crypto::hash::Digest;
+use yepiao_crypto::seed::Seed;
+use yepiao_election::archive::Timestamp;
+use yepiao_election::ballot::check::check;
+use yepiao_election::ballot::make::{Sealer, Selection};
+use yepiao_election::pair::{Pair, PairFiles};
+use yepiao_election::parameters::Question;
+use yepiao_election::rules::RuleSet;
+use yepiao_election::{json, record};
 
 use super::Plan;
 use super::estate::{self, NAME};
 use super::failure::Failure;
 use super::schedule::{Act, acts, on_paper};
 use super::source::{Source, below};
-use crate::crypto::hash::Digest;
-use crate::crypto::seed::Seed;
-use crate::election::archive::Timestamp;
-use crate::election::ballot::check::check;
-use crate::election::ballot::make::{Sealer, Selection};
-use crate::election::json;
-use crate::election::pair::{Pair, PairFiles};
-use crate::election::parameters::Question;
-use crate::election::record;
-use crate::election::rules::RuleSet;
-use log::Log;
-use poll::Poll;
 
 /// Ballots made together, by all processors.
 const CHUNK: usize = 256;

@@ -1,14 +1,14 @@
 //! The simulated estate: its flats and owners, its rules, the questions of its poll.
 
 use chacha20::ChaCha20Rng;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::outcome::Subject;
+use yepiao_election::package::{Candidate, CommitteeItem, Item, MatterItem, Package, Scope};
+use yepiao_election::roll::{AreaBasis, Counting, HolderRow, Identity, IdentityKind, Roll, RollFault, UnitAddress, UnitUse};
+use yepiao_election::rules::{BuiltIn, RuleSet};
 
 use super::Plan;
 use super::source::{Source, below};
-use crate::crypto::hash::Digest;
-use crate::election::outcome::Subject;
-use crate::election::package::{Candidate, CommitteeItem, Item, MatterItem, Package, Scope};
-use crate::election::roll::{AreaBasis, Counting, HolderRow, Identity, IdentityKind, Roll, RollFault, UnitAddress, UnitUse};
-use crate::election::rules::{BuiltIn, RuleSet};
 
 /// What the poll is called.
 pub(super) const NAME: &str = "湖光示范小区业主大会";

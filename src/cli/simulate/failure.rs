@@ -2,14 +2,15 @@
 
 use std::fmt::Display;
 
+use yepiao_election::ballot::BallotFault;
+use yepiao_election::ballot::make::SealFault;
+use yepiao_election::json::JsonFault;
+use yepiao_election::pair::PairFault;
+use yepiao_election::parameters::ParametersFault;
+use yepiao_election::participants::ceremony::{CeremonyFault, ShapeFault};
+use yepiao_election::record::{MAX_VOTERS, NoRoom, RecordError};
+
 use crate::cli::text::Chinese;
-use crate::election::ballot::BallotFault;
-use crate::election::ballot::make::SealFault;
-use crate::election::json::JsonFault;
-use crate::election::pair::PairFault;
-use crate::election::parameters::ParametersFault;
-use crate::election::participants::ceremony::{CeremonyFault, ShapeFault};
-use crate::election::record::{MAX_VOTERS, NoRoom, RecordError};
 
 /// Why the simulation failed.
 #[derive(Debug, thiserror::Error)]

@@ -14,18 +14,18 @@ use std::path::{Path, PathBuf};
 
 use chacha20::ChaCha20Rng;
 use clap::{Arg, ArgMatches, Command, value_parser};
+use election::{Outputs, has_room, hold};
 use rand_core::{Rng as _, SeedableRng as _};
+use yepiao_crypto::hash::Digest;
+use yepiao_election::archive::Timestamp;
+use yepiao_election::language::Language;
+use yepiao_election::participants::ceremony::Shape;
+use yepiao_election::trustees::Item;
 
 use super::files::{NewFile, fault};
 use super::terminal::{print, shown};
 use super::text::Chinese as _;
 use super::{Exit, Unusable, files};
-use crate::crypto::hash::Digest;
-use crate::election::archive::Timestamp;
-use crate::election::language::Language;
-use crate::election::participants::ceremony::Shape;
-use crate::election::trustees::Item;
-use election::{Outputs, has_room, hold};
 
 /// What is to be simulated.
 #[derive(Default)]

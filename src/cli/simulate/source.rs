@@ -2,8 +2,7 @@
 
 use chacha20::ChaCha20Rng;
 use rand_core::{Rng as _, SeedableRng as _};
-
-use crate::crypto::hash::Digest;
+use yepiao_crypto::hash::Digest;
 
 /// Generators by purpose and number.
 pub(super) struct Source(pub(super) [u8; 32]);

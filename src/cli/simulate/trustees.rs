@@ -1,13 +1,13 @@
 //! The simulated trustees: N single keys, or one joint key of T out of N made by the real ceremony.
 
+use yepiao_crypto::group::{Encoding, Point, Scalar};
+use yepiao_election::participants::ceremony::{Certificates, Member, MemberSeed, Polynomials, Shape, SingleKey};
+use yepiao_election::trustees::{Item, Trustees};
 use zeroize::Zeroizing;
 
 use super::Plan;
 use super::failure::Failure;
 use super::source::Source;
-use crate::crypto::group::{Encoding, Point, Scalar};
-use crate::election::participants::ceremony::{Certificates, Member, MemberSeed, Polynomials, Shape, SingleKey};
-use crate::election::trustees::{Item, Trustees};
 
 /// What the trustees made, and what those who will decrypt keep.
 pub(super) struct Made {

@@ -1,8 +1,9 @@
 //! Messages for faults of the archive format. Positions and record numbers are those of the file.
 
+use yepiao_crypto::hash::Digest;
+use yepiao_election::archive::{ArchiveFault, EventKind, HeaderField, MAX_MEMBER, Role};
+
 use super::Chinese;
-use crate::crypto::hash::Digest;
-use crate::election::archive::{ArchiveFault, EventKind, HeaderField, MAX_MEMBER, Role};
 
 impl Chinese for ArchiveFault {
     fn zh(&self) -> String {

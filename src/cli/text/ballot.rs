@@ -1,7 +1,8 @@
 //! Messages for faults of a ballot. Ciphertexts of a question are counted from 1; where a blank vote is possible, the first is "blank".
 
+use yepiao_election::ballot::{BallotFault, Part, Place};
+
 use super::{Chinese, nth};
-use crate::election::ballot::{BallotFault, Part, Place};
 
 impl Chinese for BallotFault {
     fn zh(&self) -> String {

@@ -1,8 +1,8 @@
 //! Name of each check, and what it means that it passed. Each fits one line of 80 columns. `election::audit::Check` says why a check is
 //! needed.
 
-use crate::election::audit::Check;
-use crate::election::language::Language;
+use yepiao_election::audit::Check;
+use yepiao_election::language::Language;
 
 /// What a check is called.
 pub(crate) const fn name(check: Check, lang: Language) -> &'static str {

@@ -1,8 +1,9 @@
 //! Messages for faults in the trustees' signatures and strong proofs.
 
+use yepiao_election::log::closing::ClosingFault;
+use yepiao_election::strong::StrongFault;
+
 use super::{Chinese, nth};
-use crate::election::log::closing::ClosingFault;
-use crate::election::strong::StrongFault;
 
 impl Chinese for ClosingFault {
     fn zh(&self) -> String {

@@ -1,10 +1,11 @@
 //! Messages for trustees: faults of a key, a message or a statement.
 
+use yepiao_crypto::age::AgeFault;
+use yepiao_crypto::channel::EncryptedFault;
+use yepiao_election::participants::ceremony::{CeremonyFault, EnvelopeFault, MessageFault, OpenFault, ShapeFault};
+use yepiao_election::participants::custody::{DecryptFault, ImportFault, KeyFault, LockFault, SeatFault};
+
 use super::Chinese;
-use crate::crypto::age::AgeFault;
-use crate::crypto::channel::EncryptedFault;
-use crate::election::participants::ceremony::{CeremonyFault, EnvelopeFault, MessageFault, OpenFault, ShapeFault};
-use crate::election::participants::custody::{DecryptFault, ImportFault, KeyFault, LockFault, SeatFault};
 
 impl Chinese for AgeFault {
     fn zh(&self) -> String {
@@ -169,14 +170,15 @@ impl Chinese for DecryptFault {
 mod tests {
     use std::collections::BTreeSet;
 
+    use yepiao_crypto::group::NotAPoint;
+    use yepiao_crypto::hash::Digest;
+    use yepiao_election::json::JsonFault;
+    use yepiao_election::log::closing::ClosingFault;
+    use yepiao_election::participants::custody::NotACustody;
+    use yepiao_election::participants::registrar::{NotAPrivateList, VotersFault};
+    use yepiao_election::strong::StrongFault;
+
     use super::*;
-    use crate::crypto::group::NotAPoint;
-    use crate::crypto::hash::Digest;
-    use crate::election::json::JsonFault;
-    use crate::election::log::closing::ClosingFault;
-    use crate::election::participants::custody::NotACustody;
-    use crate::election::participants::registrar::{NotAPrivateList, VotersFault};
-    use crate::election::strong::StrongFault;
 
     const JSON: JsonFault = JsonFault::NotCanonical { at: 3 };
     const POINT: NotAPoint = NotAPoint::NotOnCurve;
@@ -247,7 +249,7 @@ mod tests {
             StrongFault::Proof,
         ];
         strong.iter().for_each(|f| add(f));
-        use crate::election::participants::ceremony::{NotASeed, NotASingleKey};
+        use yepiao_election::participants::ceremony::{NotASeed, NotASingleKey};
         add(&ImportFault::Private(NotASingleKey));
         add(&ImportFault::Seed(NotASeed));
         add(&ImportFault::Old);

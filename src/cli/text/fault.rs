@@ -1,7 +1,8 @@
 //! Messages for all faults that an audit can find.
 
+use yepiao_election::audit::Fault;
+
 use super::{Chinese, nth};
-use crate::election::audit::Fault;
 
 impl Chinese for Fault {
     fn zh(&self) -> String {

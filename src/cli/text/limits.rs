@@ -1,6 +1,6 @@
 //! What an archive alone does not prove, and what would prove it.
 
-use crate::election::language::Language;
+use yepiao_election::language::Language;
 
 /// Something that no archive can show.
 #[derive(Debug, Clone, Copy)]

@@ -1,14 +1,15 @@
 //! Messages for faults of the public log: checkpoints, receipts, leaves.
 
+use yepiao_election::language::Language;
+use yepiao_election::log::checkpoint::CheckpointFault;
+use yepiao_election::log::leaf::State;
+use yepiao_election::log::note::NoteFault;
+use yepiao_election::log::receipt::ReceiptFault;
+use yepiao_election::log::replay::{LogFault, LogProblem};
+use yepiao_election::log::tree::ProofFault;
+use yepiao_election::record::LaterFault;
+
 use super::Chinese;
-use crate::election::language::Language;
-use crate::election::log::checkpoint::CheckpointFault;
-use crate::election::log::leaf::State;
-use crate::election::log::note::NoteFault;
-use crate::election::log::receipt::ReceiptFault;
-use crate::election::log::replay::{LogFault, LogProblem};
-use crate::election::log::tree::ProofFault;
-use crate::election::record::LaterFault;
 
 impl Chinese for NoteFault {
     fn zh(&self) -> String {

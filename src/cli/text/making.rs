@@ -1,9 +1,10 @@
 //! Messages for faults while making ballots, hints and archives.
 
+use yepiao_election::ballot::hints::HintsFault;
+use yepiao_election::ballot::make::SealFault;
+use yepiao_election::pair::PairFault;
+
 use super::{Chinese, nth};
-use crate::election::ballot::hints::HintsFault;
-use crate::election::ballot::make::SealFault;
-use crate::election::pair::PairFault;
 
 impl Chinese for SealFault {
     fn zh(&self) -> String {

@@ -27,16 +27,15 @@ mod tests;
 
 use std::fmt::Display;
 
-use crate::crypto::group::NotAPoint;
-use crate::election::json::JsonFault;
-use crate::election::language::Language;
-
 pub(crate) use check::{meaning, name};
 pub(crate) use limits::LIMITS;
 pub(crate) use log::state_word;
 pub(crate) use outcome::{conclusion, sign, stage, word};
 pub(crate) use record::{RECORD_LIMITS, record_check, record_conclusion, record_meaning, record_stage, record_stage_code};
 pub(crate) use roll_import::{repaired, waits};
+use yepiao_crypto::group::NotAPoint;
+use yepiao_election::json::JsonFault;
+use yepiao_election::language::Language;
 
 /// What can be said in Chinese. English is `Display`.
 pub(crate) trait Chinese: Display {

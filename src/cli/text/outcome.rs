@@ -1,8 +1,9 @@
 //! Texts of an archive's report: the stage of the election, the result of each check, the conclusion.
 
+use yepiao_election::audit::{Report, Stage, Status};
+use yepiao_election::language::Language;
+
 use super::record::load_again;
-use crate::election::audit::{Report, Stage, Status};
-use crate::election::language::Language;
 
 /// A sign for a check's outcome. Never alone: [`word`] stands beside it.
 pub(crate) const fn sign(status: Status) -> &'static str {

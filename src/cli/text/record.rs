@@ -1,8 +1,8 @@
 //! Texts of a record's report: its checks, the stage of the poll, what a record does not prove, the conclusion.
 
-use crate::election::audit::{Report, Status};
-use crate::election::language::Language;
-use crate::election::record::{RecordCheck, RecordReport, RecordStage};
+use yepiao_election::audit::{Report, Status};
+use yepiao_election::language::Language;
+use yepiao_election::record::{RecordCheck, RecordReport, RecordStage};
 
 /// What a check is called.
 pub(crate) const fn record_check(check: RecordCheck, lang: Language) -> &'static str {

@@ -1,9 +1,10 @@
 //! Messages for faults of a record, in Chinese: the zip file, and what the other modules do not cover.
 
+use yepiao_election::participants::ceremony::ShapeFault;
+use yepiao_election::record::container::{ContainerFault, EntryFault, HeaderField};
+use yepiao_election::record::{ManifestFault, RecordFault};
+
 use super::{Chinese, nth};
-use crate::election::participants::ceremony::ShapeFault;
-use crate::election::record::container::{ContainerFault, EntryFault, HeaderField};
-use crate::election::record::{ManifestFault, RecordFault};
 
 impl Chinese for RecordFault {
     fn zh(&self) -> String {

@@ -1,17 +1,18 @@
 //! Messages for faults in the signed and published parts of a record, in Chinese.
 
+use yepiao_election::certificate::{CertificateFault, DecideFault, Difference};
+use yepiao_election::channels::check::ChannelsFault;
+use yepiao_election::channels::line::{LineFault, LineProblem, MAX_ATTESTORS, MAX_NAME};
+use yepiao_election::channels::turnout::TurnoutFault;
+use yepiao_election::json::JsonFault;
+use yepiao_election::jws::JwsFault;
+use yepiao_election::log::note::NoteKeyFault;
+use yepiao_election::log::opening::{Named, OpeningFault};
+use yepiao_election::outcome::OutcomeFault;
+use yepiao_election::package::{AgendaProblem, PackageFault, PackageProblem};
+use yepiao_election::paper::check::PaperFault;
+
 use super::{Chinese, nth};
-use crate::election::certificate::{CertificateFault, DecideFault, Difference};
-use crate::election::channels::check::ChannelsFault;
-use crate::election::channels::line::{LineFault, LineProblem, MAX_ATTESTORS, MAX_NAME};
-use crate::election::channels::turnout::TurnoutFault;
-use crate::election::json::JsonFault;
-use crate::election::jws::JwsFault;
-use crate::election::log::note::NoteKeyFault;
-use crate::election::log::opening::{Named, OpeningFault};
-use crate::election::outcome::OutcomeFault;
-use crate::election::package::{AgendaProblem, PackageFault, PackageProblem};
-use crate::election::paper::check::PaperFault;
 
 impl Chinese for PackageFault {
     fn zh(&self) -> String {

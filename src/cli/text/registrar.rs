@@ -1,8 +1,9 @@
 //! Messages for faults in a list of voters or of credentials.
 
+use yepiao_election::participants::custody::NotACustody;
+use yepiao_election::participants::registrar::{NotAPrivateList, VotersFault};
+
 use super::{Chinese, nth};
-use crate::election::participants::custody::NotACustody;
-use crate::election::participants::registrar::{NotAPrivateList, VotersFault};
 
 impl Chinese for VotersFault {
     fn zh(&self) -> String {

@@ -1,8 +1,9 @@
 //! Messages of the roll import: rows that wait, corrections, refusals.
 
+use yepiao_assembly::roll_import::{Bound, ImportRefusal, Repair, RowCode};
+use yepiao_election::language::Language;
+
 use super::Chinese;
-use crate::assembly::roll_import::{Bound, ImportRefusal, Repair, RowCode};
-use crate::election::language::Language;
 
 impl Chinese for ImportRefusal {
     fn zh(&self) -> String {

@@ -1,9 +1,10 @@
 //! Messages for faults in what is fixed before the vote: election, trustees, credentials.
 
+use yepiao_election::credential::CredentialsFault;
+use yepiao_election::parameters::{MAX_BALLOT, ParametersFault};
+use yepiao_election::trustees::TrusteesFault;
+
 use super::{Chinese, nth};
-use crate::election::credential::CredentialsFault;
-use crate::election::parameters::{MAX_BALLOT, ParametersFault};
-use crate::election::trustees::TrusteesFault;
 
 impl Chinese for ParametersFault {
     fn zh(&self) -> String {

@@ -1,7 +1,8 @@
 //! Messages for faults of the count: trustees' shares, their number, the result.
 
+use yepiao_election::tally::{QuorumFault, ResultFault, ShareFault};
+
 use super::{Chinese, nth};
-use crate::election::tally::{QuorumFault, ResultFault, ShareFault};
 
 impl Chinese for ShareFault {
     fn zh(&self) -> String {

@@ -2,19 +2,20 @@
 
 use std::collections::BTreeSet;
 
+use yepiao_assembly::roll_import::{Bound, ImportRefusal, RowCode};
+use yepiao_crypto::group::{NotAPoint, Point};
+use yepiao_crypto::hash::Digest;
+use yepiao_election::archive::{ArchiveFault, EventKind, HeaderField, Role};
+use yepiao_election::audit::Fault;
+use yepiao_election::ballot::{BallotFault, Part, Place};
+use yepiao_election::credential::CredentialsFault;
+use yepiao_election::json::JsonFault;
+use yepiao_election::language::Language;
+use yepiao_election::parameters::ParametersFault;
+use yepiao_election::tally::{QuorumFault, ResultFault, ShareFault};
+use yepiao_election::trustees::TrusteesFault;
+
 use super::{Chinese, waits};
-use crate::assembly::roll_import::{Bound, ImportRefusal, RowCode};
-use crate::crypto::group::{NotAPoint, Point};
-use crate::crypto::hash::Digest;
-use crate::election::archive::{ArchiveFault, EventKind, HeaderField, Role};
-use crate::election::audit::Fault;
-use crate::election::ballot::{BallotFault, Part, Place};
-use crate::election::credential::CredentialsFault;
-use crate::election::json::JsonFault;
-use crate::election::language::Language;
-use crate::election::parameters::ParametersFault;
-use crate::election::tally::{QuorumFault, ResultFault, ShareFault};
-use crate::election::trustees::TrusteesFault;
 
 const JSON: JsonFault = JsonFault::NotCanonical { at: 3 };
 const POINT: NotAPoint = NotAPoint::NotOnCurve;

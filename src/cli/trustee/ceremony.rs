@@ -5,6 +5,9 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgMatches, Command, value_parser};
+use yepiao_election::language::Language;
+use yepiao_election::participants::ceremony::Shape;
+use yepiao_election::participants::custody::{Custody, Progress, SeatFault, Step, Table};
 
 use super::key::Key;
 use super::{key_argument, place, required};
@@ -12,9 +15,6 @@ use crate::cli::files::NewFile;
 use crate::cli::terminal::{flowing, print, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, passphrase, random, vault};
-use crate::election::language::Language;
-use crate::election::participants::ceremony::Shape;
-use crate::election::participants::custody::{Custody, Progress, SeatFault, Step, Table};
 
 /// The longest message: a polynomial for 255 members has 400 kB.
 const LONGEST: u64 = 1 << 20;

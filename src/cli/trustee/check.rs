@@ -1,10 +1,10 @@
 //! `yepiao trustee check`: checks the whole record and shows what would be signed.
 
 use clap::{ArgMatches, Command};
+use yepiao_election::language::Language;
 
 use super::material::{arguments, with_checked_record};
 use crate::cli::{Exit, Unusable};
-use crate::election::language::Language;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("check")

@@ -3,6 +3,11 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use yepiao_election::json;
+use yepiao_election::language::Language;
+use yepiao_election::log::closing::{Closing, ClosingSignature};
+use yepiao_election::participants::custody::SignedStatement;
+use yepiao_election::record::ToDecrypt;
 
 use super::key::Key;
 use super::material::{arguments, with_checked_record};
@@ -11,11 +16,6 @@ use crate::cli::files::NewFile;
 use crate::cli::terminal::{complain, flowing, print, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, passphrase, vault};
-use crate::election::json;
-use crate::election::language::Language;
-use crate::election::log::closing::{Closing, ClosingSignature};
-use crate::election::participants::custody::SignedStatement;
-use crate::election::record::ToDecrypt;
 
 /// The longest signature file.
 const SIGNATURE: u64 = 4096;

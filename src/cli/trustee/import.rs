@@ -1,14 +1,14 @@
 //! `yepiao trustee import`: takes over a key made by `belenios-tool` and encrypts it with a passphrase.
 
 use clap::{Arg, ArgMatches, Command};
+use yepiao_election::language::Language;
+use yepiao_election::participants::custody::Custody;
 use zeroize::Zeroizing;
 
 use super::{given, key, key_argument, name_argument, place, required};
 use crate::cli::terminal::{flowing, print, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, passphrase, vault};
-use crate::election::language::Language;
-use crate::election::participants::custody::Custody;
 
 /// The longest private file of the tool: a share has a kilobyte.
 const PRIVATE: u64 = 1 << 16;

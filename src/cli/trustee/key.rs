@@ -3,15 +3,15 @@
 use std::path::Path;
 
 use clap::ArgMatches;
+use yepiao_election::language::Language;
+use yepiao_election::participants::custody::Custody;
+use yepiao_election::record::ToDecrypt;
 use zeroize::Zeroizing;
 
 use crate::cli::terminal::shown;
 use crate::cli::text::Chinese as _;
 use crate::cli::vault::{NewVault, Vault};
 use crate::cli::{Unusable, passphrase, random, vault};
-use crate::election::language::Language;
-use crate::election::participants::custody::Custody;
-use crate::election::record::ToDecrypt;
 
 /// A key file that is written and was read back, but has not got its name.
 pub(super) fn create<'p>(
@@ -105,14 +105,14 @@ impl Locked<'_> {
     pub(super) fn sign(&self, what: &ToDecrypt) -> Result<Vec<u8>, Unusable> {
         let Self(key) = self;
         let signed = key.custody.sign(what, &mut random(key.lang)?).map_err(|fault| key.refused(&fault.say(key.lang)))?;
-        crate::election::json::to_canonical(&signed).map_err(|fault| Unusable(fault.say(key.lang)))
+        yepiao_election::json::to_canonical(&signed).map_err(|fault| Unusable(fault.say(key.lang)))
     }
 
     /// The file with the shares of both archives and the strong proof, after it was stored with the key.
     pub(super) fn decrypt(
         &mut self,
         what: &ToDecrypt,
-        closing: &crate::election::log::closing::Closing,
+        closing: &yepiao_election::log::closing::Closing,
     ) -> Result<Vec<u8>, Unusable> {
         let Self(key) = self;
         let lang = key.lang;

@@ -1,16 +1,16 @@
 //! `yepiao trustee keygen`: makes a single trustee's key.
 
 use clap::{ArgMatches, Command};
+use yepiao_election::json;
+use yepiao_election::language::Language;
+use yepiao_election::participants::custody::Custody;
+use yepiao_election::trustees::Item;
 
 use super::{key, key_argument, name_argument, place, required};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{flowing, print, printable, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::{Exit, Unusable, passphrase, random, vault};
-use crate::election::json;
-use crate::election::language::Language;
-use crate::election::participants::custody::Custody;
-use crate::election::trustees::Item;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("keygen")

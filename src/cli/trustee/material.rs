@@ -3,19 +3,19 @@
 use std::path::PathBuf;
 
 use clap::{Arg, ArgAction, ArgMatches, value_parser};
+use yepiao_crypto::hash::Digest;
+use yepiao_election::language::Language;
+use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
+use yepiao_election::log::leaf::State;
+use yepiao_election::log::loss::Loss;
+use yepiao_election::record::{AuditedRecord, LaterFault, RecordReport, RecordStage, ToDecrypt};
+use yepiao_election::weight::{SquareMetres, Weight};
 
 use super::required;
 use crate::cli::terminal::{complain, flowing, print, printable, shown};
 use crate::cli::text::Chinese as _;
 use crate::cli::verify::{address, audited, describe_exposure, describe_losses, entries, kept_note};
 use crate::cli::{Exit, Unusable, vault};
-use crate::crypto::hash::Digest;
-use crate::election::language::Language;
-use crate::election::log::checkpoint::{Checkpoint, CheckpointFault};
-use crate::election::log::leaf::State;
-use crate::election::log::loss::Loss;
-use crate::election::record::{AuditedRecord, LaterFault, RecordReport, RecordStage, ToDecrypt};
-use crate::election::weight::{SquareMetres, Weight};
 
 /// The longest checkpoint: many cosigners.
 const CHECKPOINT: u64 = 256 << 10;

@@ -14,9 +14,9 @@ mod sign;
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgMatches, Command, value_parser};
+use yepiao_election::language::Language;
 
 use super::{Exit, Unusable};
-use crate::election::language::Language;
 
 pub(super) fn command(lang: Language) -> Command {
     let about = lang.pick("受托人：做钥匙、核对、签名、开票", "for trustees: make a key, check, sign, decrypt");

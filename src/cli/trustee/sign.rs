@@ -6,6 +6,8 @@
 use std::path::Path;
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
+use yepiao_election::language::Language;
+use yepiao_election::record::ToDecrypt;
 
 use super::key::Key;
 use super::material::{arguments, with_checked_record};
@@ -14,8 +16,6 @@ use crate::cli::confirm::{Stated, heard_otherwise, stated};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{complain, flowing, print, shown};
 use crate::cli::{Exit, Unusable, passphrase, vault};
-use crate::election::language::Language;
-use crate::election::record::ToDecrypt;
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("sign")

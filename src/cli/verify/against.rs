@@ -1,8 +1,9 @@
 //! `--against OLDER.bel`: checks that an older copy is the beginning of the file.
 
+use yepiao_election::archive::{Comparison, is_prefix};
+use yepiao_election::language::Language;
+
 use super::input::{Input, Obstacle, Watched};
-use crate::election::archive::{Comparison, is_prefix};
-use crate::election::language::Language;
 
 /// How the file stands to the older copy.
 pub(super) struct Against {

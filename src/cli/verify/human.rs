@@ -1,15 +1,15 @@
 //! The report for people: facts, one line for each check, turnout, totals, what is not proved, and the conclusion.
 
 use anstyle::{AnsiColor, Style};
+use yepiao_election::archive::Comparison;
+use yepiao_election::audit::{CheckResult, Fault, Finding, Report, Stage, Status, Totals};
+use yepiao_election::language::Language;
 
 use super::against::Against;
 use super::totals::{Counted, counted};
 use crate::cli::terminal::{hanging, pad, printable, width, wrap};
 use crate::cli::text::{Chinese, LIMITS, conclusion, meaning, name, sign, stage, word};
 use crate::cli::version;
-use crate::election::archive::Comparison;
-use crate::election::audit::{CheckResult, Fault, Finding, Report, Stage, Status, Totals};
-use crate::election::language::Language;
 
 pub(in crate::cli) const GOOD: Style = AnsiColor::Green.on_default().bold();
 pub(in crate::cli) const BAD: Style = AnsiColor::Red.on_default().bold();

@@ -7,14 +7,15 @@ use std::fs::{self, File};
 use std::io::{self, BufRead as _, BufReader, Read, Seek, SeekFrom};
 use std::path::Path;
 
+use yepiao_crypto::hash::{Digest, Hasher};
+use yepiao_election::evidence::file as evidence_file;
+use yepiao_election::language::Language;
+use yepiao_election::log::note::NoteFault;
+use yepiao_election::record::container::{Container, NotAContainer};
+use yepiao_election::record::{NotARecord, Record};
+
 use crate::cli::terminal::{printable, shown};
 use crate::cli::text::Chinese as _;
-use crate::crypto::hash::{Digest, Hasher};
-use crate::election::evidence::file as evidence_file;
-use crate::election::language::Language;
-use crate::election::log::note::NoteFault;
-use crate::election::record::container::{Container, NotAContainer};
-use crate::election::record::{NotARecord, Record};
 
 /// How every archive begins: the name of its first member. A file that does not is none, and nothing else is said about it.
 const MAGIC: &[u8; 9] = b"BELENIOS\0";
@@ -235,8 +236,9 @@ impl<R: Seek> Seek for Watched<R> {
 
 #[cfg(test)]
 mod tests {
+    use yepiao_election::audit::audit;
+
     use super::*;
-    use crate::election::audit::audit;
 
     struct BadDisk;
 

@@ -2,14 +2,14 @@
 //! [`DESCRIPTION`], which is also the long help, and pinned by `tests/cli/verify.rs`.
 
 use serde::{Serialize, Serializer};
+use yepiao_election::archive::{Comparison, Timestamp};
+use yepiao_election::audit::{CheckResult, Report, Stage, Status, Totals};
+use yepiao_election::language::Language;
 
 use super::against::Against;
 use super::totals::counted;
 use crate::cli::terminal::json_line as line;
 use crate::cli::text::LIMITS;
-use crate::election::archive::{Comparison, Timestamp};
-use crate::election::audit::{CheckResult, Report, Stage, Status, Totals};
-use crate::election::language::Language;
 
 /// The format, for `yepiao verify --help`. English in both languages, as the object itself.
 pub(super) const DESCRIPTION: &str = r#"JSON (--json), format yepiao/verify/v1: one object in one line on stdout.

@@ -25,14 +25,8 @@ mod totals;
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
-
-use super::terminal::{print, shown};
-use super::vault::not_there;
-use super::{Exit, Unusable};
-use crate::election::audit::{Report, audit};
-use crate::election::language::Language;
 use against::{Against, Unreadable};
+use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 pub(super) use human::{BAD, GOOD, check, paint};
 use input::Watched;
 pub(super) use input::{Input, Obstacle};
@@ -40,6 +34,12 @@ use progress::Line;
 pub(super) use record::{
     Within, address, audited, describe_exposure, describe_losses, entries, kept_note, read_note, receipt_within,
 };
+use yepiao_election::audit::{Report, audit};
+use yepiao_election::language::Language;
+
+use super::terminal::{print, shown};
+use super::vault::not_there;
+use super::{Exit, Unusable};
 
 pub(super) fn command(lang: Language) -> Command {
     let file = |id: &'static str| Arg::new(id).value_parser(value_parser!(PathBuf));

@@ -3,9 +3,10 @@
 use std::io::{self, IsTerminal, Write};
 use std::time::{Duration, Instant};
 
+use yepiao_election::audit::Progress;
+use yepiao_election::language::Language;
+
 use crate::cli::terminal::{pad, width};
-use crate::election::audit::Progress;
-use crate::election::language::Language;
 
 /// Between two updates: fast enough to be seen moving, slow enough to cost nothing.
 const INTERVAL: Duration = Duration::from_millis(200);

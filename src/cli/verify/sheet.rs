@@ -4,18 +4,18 @@ use std::path::Path;
 
 use jiff::Timestamp;
 use jiff::tz::Offset;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::audit::Status;
+use yepiao_election::evidence::kept::Verdict;
+use yepiao_election::language::{Language, Text};
+use yepiao_election::outcome::MatterVerdict;
+use yepiao_election::weight::{SquareMetres, Weight};
 
 use super::human::{BAD, GOOD, HEADING, check, paint};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{hanging, printable, width};
 use crate::cli::text::sign;
 use crate::cli::{Unusable, seconds_since_1970, version};
-use crate::crypto::hash::Digest;
-use crate::election::audit::Status;
-use crate::election::evidence::kept::Verdict;
-use crate::election::language::{Language, Text};
-use crate::election::outcome::MatterVerdict;
-use crate::election::weight::{SquareMetres, Weight};
 
 /// The most characters of a name or title from the file.
 const MAX_NAME_LEN: usize = 60;

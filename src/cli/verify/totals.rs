@@ -1,7 +1,7 @@
 //! Puts the totals beside the questions and answers that they belong to.
 
-use crate::election::audit::{Report, Totals};
-use crate::election::parameters::Question;
+use yepiao_election::audit::{Report, Totals};
+use yepiao_election::parameters::Question;
 
 /// One question with its numbers.
 pub(super) struct Counted<'r> {

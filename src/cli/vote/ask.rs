@@ -2,13 +2,13 @@
 
 use std::io::{self, BufRead as _};
 
+use yepiao_election::ballot::make::Selection;
+use yepiao_election::language::Language;
+use yepiao_election::parameters::Question;
 use zeroize::Zeroizing;
 
 use crate::cli::Unusable;
 use crate::cli::terminal::{complain, printable};
-use crate::election::ballot::make::Selection;
-use crate::election::language::Language;
-use crate::election::parameters::Question;
 
 /// The next line of standard input.
 pub(super) fn line(lang: Language) -> Result<Zeroizing<String>, Unusable> {

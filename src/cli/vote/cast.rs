@@ -4,6 +4,10 @@ use std::path::Path;
 use std::time::Duration;
 
 use serde_json::Value;
+use yepiao_election::language::Language;
+use yepiao_election::log::checkpoint::Checkpoint;
+use yepiao_election::log::note::Note;
+use yepiao_election::log::receipt::Receipt;
 
 use super::Poll;
 use crate::cli::Unusable;
@@ -11,10 +15,6 @@ use crate::cli::client::{Client, Refused};
 use crate::cli::files::NewFile;
 use crate::cli::receipt::proof;
 use crate::cli::terminal::complain;
-use crate::election::language::Language;
-use crate::election::log::checkpoint::Checkpoint;
-use crate::election::log::note::Note;
-use crate::election::log::receipt::Receipt;
 
 /// Seconds between two attempts.
 const PAUSES: [u64; 7] = [1, 2, 4, 8, 15, 30, 30];

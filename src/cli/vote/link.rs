@@ -1,8 +1,7 @@
 //! A slip's link: `https://host/v/<poll>#<credential>.<serial>`.
 
+use yepiao_election::credential::PrivateCredential;
 use zeroize::Zeroizing;
-
-use crate::election::credential::PrivateCredential;
 
 /// A link, taken apart.
 pub(in crate::cli) struct Link {

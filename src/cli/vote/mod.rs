@@ -12,7 +12,21 @@ mod session;
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use link::Link;
 use serde_json::{Value, json};
+use session::Slip;
+use yepiao_assembly::short_code::ShortCode;
+use yepiao_crypto::group::Point;
+use yepiao_crypto::hash::Digest;
+use yepiao_crypto::seed::Seed;
+use yepiao_election::ballot::hints::Hints;
+use yepiao_election::ballot::make::{Sealer, Selection};
+use yepiao_election::ballot::tracker;
+use yepiao_election::credential::CredentialList;
+use yepiao_election::json::to_canonical;
+use yepiao_election::language::Language;
+use yepiao_election::log::opening::Opening;
+use yepiao_election::parameters::Election;
 use zeroize::Zeroizing;
 
 use super::ballot::read_choices;
@@ -21,20 +35,6 @@ use super::files::{self, NewFile};
 use super::terminal::{complain, print, printable};
 use super::text::Chinese as _;
 use super::{Exit, Unusable, random};
-use crate::assembly::short_code::ShortCode;
-use crate::crypto::group::Point;
-use crate::crypto::hash::Digest;
-use crate::crypto::seed::Seed;
-use crate::election::ballot::hints::Hints;
-use crate::election::ballot::make::{Sealer, Selection};
-use crate::election::ballot::tracker;
-use crate::election::credential::CredentialList;
-use crate::election::json::to_canonical;
-use crate::election::language::Language;
-use crate::election::log::opening::Opening;
-use crate::election::parameters::Election;
-use link::Link;
-use session::Slip;
 
 pub(super) fn command(lang: Language) -> Command {
     let file = |name: &'static str, zh, en| {

@@ -4,16 +4,16 @@ use std::time::Duration;
 
 use chacha20::ChaCha20Rng;
 use serde_json::{Value, json};
+use yepiao_crypto::group::{Encoding, Scalar};
+use yepiao_election::language::Language;
+use yepiao_election::parameters::Election;
+use yepiao_election::possession::Possession;
 use zeroize::Zeroizing;
 
 use super::ask;
 use crate::cli::Unusable;
 use crate::cli::client::{Client, Refused};
 use crate::cli::terminal::complain;
-use crate::crypto::group::{Encoding, Scalar};
-use crate::election::language::Language;
-use crate::election::parameters::Election;
-use crate::election::possession::Possession;
 
 /// Between two looks whether somebody has confirmed.
 const PAUSE: Duration = Duration::from_secs(3);

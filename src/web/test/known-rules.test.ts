@@ -6,7 +6,7 @@ import { sourceSaid } from '../src/base/known-rules.ts';
 import { describeTexts, listNotes, PLACES, ruleSetFor } from '../src/desk/office/places.ts';
 import { valueSaid } from '../src/public/items/value.ts';
 
-const FOLDER = new URL('../../election/rules/', import.meta.url);
+const FOLDER = new URL('../../../crates/election/src/rules/', import.meta.url);
 const FILES = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.toml'));
 const readSet = (file: string) => parse(readFileSync(new URL(file, FOLDER), 'utf8'));
 const readRules = (file: string) =>

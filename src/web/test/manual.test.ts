@@ -21,11 +21,11 @@ it('every quotation is a whole text of a screen', () => {
   // The service writes the footer of the pages, and the tasks.
   const pages = new Set([
     ...findTexts('../src/', /\bsaid\(\s*'([^']*)'/g),
-    ...findTexts('../../api/render/site/', /\bselect\(\["([^"]*)"/g),
-    ...findTexts('../../flows/upkeep/tasks/', /\[\s*"([^"]*)"/g),
+    ...findTexts('../../../crates/api/src/render/site/', /\bselect\(\["([^"]*)"/g),
+    ...findTexts('../../../crates/flows/src/upkeep/tasks/', /\[\s*"([^"]*)"/g),
   ]);
   // The operator also reads what the program itself says.
-  const program = ['../../api/', '../../cli/'].flatMap((folder) => [...findTexts(folder, /"(\p{Script=Han}[^"\n]*|[^"\n]{1,12}\p{Script=Han})"/gu)]);
+  const program = ['../../../crates/api/src/', '../../../crates/api-routes/src/', '../../cli/'].flatMap((folder) => [...findTexts(folder, /"(\p{Script=Han}[^"\n]*|[^"\n]{1,12}\p{Script=Han})"/gu)]);
   const quotations = [...sources].flatMap(([name, text]) => [...text.matchAll(/「([^」]*)」/g)].map(([, words = '']) => ({ name, words })));
   expect(quotations.length).toBeGreaterThan(200);
   expect(quotations.filter(({ name, words }) => !pages.has(words) && !(name === 'operator.md' && program.includes(words)))).toEqual([]);

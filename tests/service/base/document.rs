@@ -93,7 +93,9 @@ fn every_shape_has_a_name_of_its_own() {
         }
     }
     let mut names = Vec::new();
-    look(std::path::Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/src/api")), &mut names);
+    for folder in ["crates/api/src", "crates/api-routes/src"] {
+        look(&std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &mut names);
+    }
     assert!(names.len() > 100, "the sources are read");
     let all = names.len();
     names.sort_unstable();

@@ -3,12 +3,12 @@
 use std::io::{self, BufRead as _, Read as _};
 
 use clap::ArgMatches;
+use yepiao_assembly::roll_import::typed::half_width;
+use yepiao_election::language::{Language, Text};
 use zeroize::Zeroizing;
 
-use crate::assembly::roll_import::typed::half_width;
 use crate::cli::terminal::{flowing, hanging, print, printable};
 use crate::cli::{Unusable, files};
-use crate::election::language::{Language, Text};
 
 /// The longest line that is read, in bytes.
 const MAX_LINE_BYTES: u64 = 4096;

@@ -1,6 +1,9 @@
 //! Writes the configuration files. On a system without the Debian package, also installs the files that the package would
 //! provide.
 
+use yepiao_election::language::Language;
+use yepiao_flows::base::secrets::Secrets;
+use yepiao_store as store;
 use zeroize::Zeroizing;
 
 use crate::cli::service::secrets;
@@ -10,9 +13,6 @@ use crate::cli::service::setup::machine::{self, HOME, Machine, PROGRAM, USER};
 use crate::cli::service::setup::settings_file::SettingsFile;
 use crate::cli::service::setup::typed::Domain;
 use crate::cli::{Unusable, files};
-use crate::election::language::Language;
-use crate::flows::base::secrets::Secrets;
-use crate::store;
 
 const SETTINGS: &str = "/etc/yepiao/yepiao.env";
 const DEFAULT_SETTINGS: &str = include_str!("../../../../debian/yepiao.env");

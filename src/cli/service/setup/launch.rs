@@ -2,6 +2,8 @@
 
 use std::time::{Duration, Instant};
 
+use yepiao_election::language::Text;
+
 use crate::cli::service::setup::caddy::HttpsMode;
 use crate::cli::service::setup::dialogue::{Dialogue, parse_yes_or_no};
 use crate::cli::service::setup::install::SetupPlan;
@@ -10,7 +12,6 @@ use crate::cli::service::setup::questions::ALERT_VARIABLE;
 use crate::cli::service::setup::sms;
 use crate::cli::terminal::print;
 use crate::cli::{Unusable, client, qr};
-use crate::election::language::Text;
 
 /// How long to wait for the service to respond, or for Caddy to get a certificate.
 const START_TIMEOUT: Duration = Duration::from_secs(45);

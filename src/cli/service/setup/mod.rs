@@ -19,11 +19,11 @@ use std::io::IsTerminal as _;
 use std::path::PathBuf;
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
-
-use crate::cli::{Exit, Unusable};
-use crate::election::language::Language;
 use dialogue::Dialogue;
 use machine::Machine;
+use yepiao_election::language::Language;
+
+use crate::cli::{Exit, Unusable};
 
 pub(super) fn command(lang: Language) -> Command {
     let answer =

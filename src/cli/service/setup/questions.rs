@@ -4,9 +4,10 @@ use std::net::ToSocketAddrs as _;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::{Component, Path, PathBuf};
 
+use yepiao_api::{AlertWebhook, Site};
+use yepiao_election::language::{Language, Text};
 use zeroize::Zeroizing;
 
-use crate::api::{AlertWebhook, Site};
 use crate::cli::Unusable;
 use crate::cli::service::setup::caddy::{self, HttpsMode};
 use crate::cli::service::setup::dialogue::Dialogue;
@@ -15,7 +16,6 @@ use crate::cli::service::setup::machine::{Machine, USER};
 use crate::cli::service::setup::typed::{self, Domain};
 use crate::cli::service::setup::{certificate, sms};
 use crate::cli::terminal::{pad, print, printable};
-use crate::election::language::{Language, Text};
 
 /// The variable that stores the HTTPS choice for the next setup run. The service does not read it.
 const HTTPS_VARIABLE: &str = "YEPIAO_SETUP_HTTPS";

@@ -2,11 +2,13 @@
 
 use std::path::Path;
 
+use yepiao_api::{Keys, Provider, ProviderSettings, Sms, SmsFault, SmsLevel, SmsSender};
+use yepiao_assembly::message::set::{TemplateSet, template_title};
+use yepiao_assembly::message::signature;
+use yepiao_election::language::Text;
+use yepiao_flows::base::secrets::Secrets;
 use zeroize::Zeroizing;
 
-use crate::api::{Keys, Provider, ProviderSettings, Sms, SmsFault, SmsLevel, SmsSender};
-use crate::assembly::message::set::{TemplateSet, template_title};
-use crate::assembly::message::signature;
 use crate::cli::service::describe_start_fault;
 use crate::cli::service::setup::dialogue::Dialogue;
 use crate::cli::service::setup::install::SetupPlan;
@@ -15,8 +17,6 @@ use crate::cli::service::setup::settings_file::SettingsFile;
 use crate::cli::service::setup::typed;
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Unusable, files, seconds_since_1970};
-use crate::election::language::Text;
-use crate::flows::base::secrets::Secrets;
 
 const LATER_LABEL: Text = ["以后再说", "later"];
 const PROVIDER_CHOICES: [(&str, Text); 5] = [

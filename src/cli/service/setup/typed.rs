@@ -2,11 +2,12 @@
 
 use std::fmt;
 
-use crate::assembly::pasted::clean_line;
-use crate::assembly::roll_import::typed::half_width;
+use yepiao_assembly::pasted::clean_line;
+use yepiao_assembly::roll_import::typed::half_width;
+use yepiao_election::language::Language;
+
 use crate::cli::Unusable;
 use crate::cli::terminal::is_obeyed;
-use crate::election::language::Language;
 
 /// The longest name or contact, in characters.
 const MAX_TEXT_LEN: usize = 200;

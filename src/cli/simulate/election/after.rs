@@ -2,30 +2,28 @@
 
 use std::io::{self, BufWriter, Seek as _, Write as _};
 
+use yepiao_crypto::group::{Point, Scalar};
+use yepiao_crypto::hash::Digest;
+use yepiao_election::certificate::{self, Parts};
+use yepiao_election::channels::turnout::Participation;
+use yepiao_election::credential::CredentialList;
+use yepiao_election::log::checkpoint::Checkpoint;
+use yepiao_election::log::closing::{Closing, Statement};
+use yepiao_election::log::replay::History;
+use yepiao_election::log::tree;
+use yepiao_election::pair::Pair;
+use yepiao_election::paper::{Counting, QuestionTotals, Serials, Sheet, Teller};
+use yepiao_election::record::{RecordWriter, counted_items, files, revised_readmes};
+use yepiao_election::strong::{Decryption, Side};
+use yepiao_election::tally::{ElectionResult, make_share};
+use yepiao_election::weight::Weight;
+use yepiao_election::{channels, jcs, json};
 use zeroize::Zeroizing;
 
 use super::log::Log;
 use super::poll::Poll;
 use super::{Outputs, Plan, Selection, Source, choose, on_paper};
 use crate::cli::simulate::failure::Failure;
-use crate::crypto::group::{Point, Scalar};
-use crate::crypto::hash::Digest;
-use crate::election::certificate::{self, Parts};
-use crate::election::channels;
-use crate::election::channels::turnout::Participation;
-use crate::election::credential::CredentialList;
-use crate::election::jcs;
-use crate::election::json;
-use crate::election::log::checkpoint::Checkpoint;
-use crate::election::log::closing::{Closing, Statement};
-use crate::election::log::replay::History;
-use crate::election::log::tree;
-use crate::election::pair::Pair;
-use crate::election::paper::{Counting, QuestionTotals, Serials, Sheet, Teller};
-use crate::election::record::{RecordWriter, counted_items, files, revised_readmes};
-use crate::election::strong::{Decryption, Side};
-use crate::election::tally::{ElectionResult, make_share};
-use crate::election::weight::Weight;
 
 /// What the trustees made.
 pub(super) struct Decrypted {

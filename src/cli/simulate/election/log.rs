@@ -1,14 +1,15 @@
 //! The log of the simulated poll, and the channel by which each vote came.
 
+use yepiao_crypto::hash::Digest;
+use yepiao_election::channels::line::{Channel, Line, minute, serial_digest};
+use yepiao_election::log::leaf::{Entry, Leaf, Nonce, State};
+use yepiao_election::log::replay::{History, Replay};
+use yepiao_election::log::rules::Rules;
+use yepiao_election::rules::Identification;
+
 use super::poll::Poll;
 use super::{Act, Source};
 use crate::cli::simulate::failure::Failure;
-use crate::crypto::hash::Digest;
-use crate::election::channels::line::{Channel, Line, minute, serial_digest};
-use crate::election::log::leaf::{Entry, Leaf, Nonce, State};
-use crate::election::log::replay::{History, Replay};
-use crate::election::log::rules::Rules;
-use crate::election::rules::Identification;
 
 /// Between the close and the sheet, and between the sheet and the result, in milliseconds.
 const HOUR: u64 = 3_600_000;

@@ -1,25 +1,25 @@
 //! Setup of the simulated poll: everything that is fixed before the voting.
 
 use rayon::prelude::*;
+use yepiao_crypto::ed25519::SigningKey;
+use yepiao_crypto::group::{Encoding, Point, Scalar};
+use yepiao_crypto::hash::Digest;
+use yepiao_election::archive::Timestamp;
+use yepiao_election::credential::{CredentialList, PrivateCredential, base58_character};
+use yepiao_election::log::note::{KeyKind, NoteSigner};
+use yepiao_election::log::opening::{Cosigner, Credentials, Keys, Maker, Opening};
+use yepiao_election::log::rules::Schedule;
+use yepiao_election::package::Package;
+use yepiao_election::parameters::{Election, Parameters};
+use yepiao_election::roll::{Counting, MaskedRoll};
+use yepiao_election::rules::RuleSet;
+use yepiao_election::time::DAY_MS;
+use yepiao_election::{jcs, roll};
 use zeroize::Zeroizing;
 
 use super::{NAME, Plan, Source, estate, json};
 use crate::cli::simulate::failure::Failure;
 use crate::cli::simulate::trustees::{self, Made};
-use crate::crypto::ed25519::SigningKey;
-use crate::crypto::group::{Encoding, Point, Scalar};
-use crate::crypto::hash::Digest;
-use crate::election::archive::Timestamp;
-use crate::election::credential::{CredentialList, PrivateCredential, base58_character};
-use crate::election::log::note::{KeyKind, NoteSigner};
-use crate::election::log::opening::{Cosigner, Credentials, Keys, Maker, Opening};
-use crate::election::log::rules::Schedule;
-use crate::election::package::Package;
-use crate::election::parameters::{Election, Parameters};
-use crate::election::roll::{Counting, MaskedRoll};
-use crate::election::rules::RuleSet;
-use crate::election::time::DAY_MS;
-use crate::election::{jcs, roll};
 
 /// How long people may vote.
 const WINDOW: u64 = 20 * DAY_MS.unsigned_abs();

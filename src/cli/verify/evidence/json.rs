@@ -1,12 +1,12 @@
 //! The report on an evidence file for programs.
 
 use serde_json::{Value, json};
+use yepiao_election::evidence::audit::{CheckedBoard, CheckedList, Evidence};
+use yepiao_election::evidence::fingerprint;
+use yepiao_election::evidence::kept::{Claim, Kept, Outcome};
 
 use super::Checked;
 use crate::cli::terminal::json_line;
-use crate::election::evidence::audit::{CheckedBoard, CheckedList, Evidence};
-use crate::election::evidence::fingerprint;
-use crate::election::evidence::kept::{Claim, Kept, Outcome};
 
 /// The format, for `yepiao verify --help`.
 pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for evidence.zip: one line; docs/verify/evidence.md has it all.

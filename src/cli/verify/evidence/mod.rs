@@ -8,19 +8,19 @@ use std::fs::File;
 use std::path::Path;
 
 pub(super) use json::DESCRIPTION;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::evidence::audit::{Evidence, EvidenceFault, audit};
+use yepiao_election::evidence::count::Status;
+use yepiao_election::evidence::kept::{Claim, Kept, Outcome, Verdict};
+use yepiao_election::evidence::list::LineLeaf;
+use yepiao_election::language::Language;
+use yepiao_election::log::note::MAX_NOTE;
+use yepiao_election::record::container::Container;
 
 use super::input::{Input, Obstacle, Watched};
 use crate::cli::files::as_utf8;
 use crate::cli::terminal::print;
 use crate::cli::{Exit, Unusable};
-use crate::crypto::hash::Digest;
-use crate::election::evidence::audit::{Evidence, EvidenceFault, audit};
-use crate::election::evidence::count::Status;
-use crate::election::evidence::kept::{Claim, Kept, Outcome, Verdict};
-use crate::election::evidence::list::LineLeaf;
-use crate::election::language::Language;
-use crate::election::log::note::MAX_NOTE;
-use crate::election::record::container::Container;
 
 /// Everything found out.
 pub(super) struct Checked {

@@ -1,15 +1,16 @@
 //! The report on an evidence file for people.
 
+use yepiao_election::audit::Status;
+use yepiao_election::evidence::audit::{CheckedBoard, CheckedList, Evidence, EvidenceFault};
+use yepiao_election::evidence::file::Form;
+use yepiao_election::evidence::fingerprint;
+use yepiao_election::evidence::kept::{Claim, Kept, Outcome, Verdict};
+use yepiao_election::evidence::list::{LineLeaf, Purpose};
+use yepiao_election::language::{Language, Text};
+
 use super::{Checked, words};
 use crate::cli::terminal::printable;
 use crate::cli::verify::sheet::{Code, Finding, Row, Sheet, format_time, label_option, name_verdict, shorten};
-use crate::election::audit::Status;
-use crate::election::evidence::audit::{CheckedBoard, CheckedList, Evidence, EvidenceFault};
-use crate::election::evidence::file::Form;
-use crate::election::evidence::fingerprint;
-use crate::election::evidence::kept::{Claim, Kept, Outcome, Verdict};
-use crate::election::evidence::list::{LineLeaf, Purpose};
-use crate::election::language::{Language, Text};
 
 /// The most characters of an entry's text that the report quotes.
 const MAX_QUOTE_LEN: usize = 200;

@@ -1,9 +1,9 @@
 //! The words for faults and outcomes. Each limit is a term and its text.
 
-use crate::election::evidence::audit::{Check, EvidenceFault};
-use crate::election::evidence::count::Status;
-use crate::election::evidence::kept::{Claim, Kept, Outcome};
-use crate::election::language::Text;
+use yepiao_election::evidence::audit::{Check, EvidenceFault};
+use yepiao_election::evidence::count::Status;
+use yepiao_election::evidence::kept::{Claim, Kept, Outcome};
+use yepiao_election::language::Text;
 
 pub(super) const OWN_WORD: Text<[&str; 2]> = [
     ["是否本人答复", "当时就伪造的答复，这里查不出来，仍然只是工作人员的说法。须查签名原件，或问业主本人。"],

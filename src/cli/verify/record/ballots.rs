@@ -1,14 +1,15 @@
 //! Ballots in the report for people: those that were voided, and the one of a receipt.
 
+use yepiao_election::language::Language;
+use yepiao_election::log::leaf::Entry;
+use yepiao_election::log::loss::{Loss, LostVotes};
+use yepiao_election::log::receipt::Receipt;
+use yepiao_election::log::replay::{Fate, LoggedVoid};
+use yepiao_election::record::{AuditedRecord, RecordReport, RecordStage};
+use yepiao_election::weight::SquareMetres;
+
 use crate::cli::terminal::{hanging, printable};
 use crate::cli::verify::human::TEXT;
-use crate::election::language::Language;
-use crate::election::log::leaf::Entry;
-use crate::election::log::loss::{Loss, LostVotes};
-use crate::election::log::receipt::Receipt;
-use crate::election::log::replay::{Fate, LoggedVoid};
-use crate::election::record::{AuditedRecord, RecordReport, RecordStage};
-use crate::election::weight::SquareMetres;
 
 /// Taken-out ballots that are listed; JSON has all of them.
 const LISTED: usize = 50;

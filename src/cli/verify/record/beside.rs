@@ -3,19 +3,19 @@
 use std::path::Path;
 
 use serde_json::{Value, json};
+use yepiao_election::audit::Status;
+use yepiao_election::extract::{Extract, ExtractFault};
+use yepiao_election::language::Language;
+use yepiao_election::log::note::Note;
+use yepiao_election::record::RecordReport;
+use yepiao_election::record::files::{CERTIFICATE, OPENING};
+use yepiao_election::stamp::{MAX_STAMP_BYTES, Stamp, StampFault};
 
 use super::{Given, Trouble, note};
 use crate::cli::terminal::printable;
 use crate::cli::verify::human::TEXT;
 use crate::cli::verify::input::Input;
 use crate::cli::verify::sheet::{Finding, format_time};
-use crate::election::audit::Status;
-use crate::election::extract::{Extract, ExtractFault};
-use crate::election::language::Language;
-use crate::election::log::note::Note;
-use crate::election::record::RecordReport;
-use crate::election::record::files::{CERTIFICATE, OPENING};
-use crate::election::stamp::{MAX_STAMP_BYTES, Stamp, StampFault};
 
 /// The files as they were given.
 pub(super) struct BesideFiles<'p> {

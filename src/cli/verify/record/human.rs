@@ -1,5 +1,14 @@
 //! The report on a record for people.
 
+use yepiao_election::audit::{Report, Status};
+use yepiao_election::certificate::{Decision, DecisionItem};
+use yepiao_election::envelope::EnvelopeCounts;
+use yepiao_election::language::Language;
+use yepiao_election::record::{
+    AuditedRecord, ContinuedLog, RecordCheck, RecordCheckResult, RecordComparison, RecordReport, Side,
+};
+use yepiao_election::weight::{SquareMetres, Weight};
+
 use super::{Checked, Given, ballots, remarks};
 use crate::cli::terminal::{hanging, pad, printable, shown, width, wrap};
 use crate::cli::text::{
@@ -7,14 +16,6 @@ use crate::cli::text::{
 };
 use crate::cli::verify::human::{BAD, GOOD, HEADING, Page, TEXT, check, checked_by, paint};
 use crate::cli::verify::sheet::Finding;
-use crate::election::audit::{Report, Status};
-use crate::election::certificate::{Decision, DecisionItem};
-use crate::election::envelope::EnvelopeCounts;
-use crate::election::language::Language;
-use crate::election::record::{
-    AuditedRecord, ContinuedLog, RecordCheck, RecordCheckResult, RecordComparison, RecordReport, Side,
-};
-use crate::election::weight::{SquareMetres, Weight};
 
 /// Columns of an answer beside its numbers.
 const ANSWER: usize = 30;

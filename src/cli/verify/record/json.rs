@@ -4,21 +4,21 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 use serde_json::Value;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::audit::{Report, Status};
+use yepiao_election::certificate::DecisionItem;
+use yepiao_election::envelope::EnvelopeCounts;
+use yepiao_election::language::Language;
+use yepiao_election::log::leaf::State;
+use yepiao_election::log::loss::{Loss, LostVotes};
+use yepiao_election::log::replay::{Fate, LoggedVoid};
+use yepiao_election::record::{RecordCheckResult, RecordComparison};
 
 use super::json_remarks::{RemarksObject, remarks};
 use super::{Checked, Given};
 use crate::cli::terminal::json_line as line;
 use crate::cli::text::{RECORD_LIMITS, record_stage_code};
 use crate::cli::verify::json::{CheckObject, NotProven, check};
-use crate::crypto::hash::Digest;
-use crate::election::audit::{Report, Status};
-use crate::election::certificate::DecisionItem;
-use crate::election::envelope::EnvelopeCounts;
-use crate::election::language::Language;
-use crate::election::log::leaf::State;
-use crate::election::log::loss::{Loss, LostVotes};
-use crate::election::log::replay::{Fate, LoggedVoid};
-use crate::election::record::{RecordCheckResult, RecordComparison};
 
 /// The format, for `yepiao verify --help`.
 pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a record, format yepiao/verify-record/v1: one line.

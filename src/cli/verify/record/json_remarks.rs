@@ -3,14 +3,13 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
-
-use crate::election::certificate::{SecondTallyItem, Sentence};
-use crate::election::exposure::ByChannel;
-use crate::election::log::opening::Maker;
-use crate::election::record::{AuditedRecord, ChosenBy, ExposedChoice, Remarks, RulesSummary, TallyPart, VoteWindow};
-use crate::election::roll;
-use crate::election::rules::Identification;
-use crate::election::weight::Weight;
+use yepiao_election::certificate::{SecondTallyItem, Sentence};
+use yepiao_election::exposure::ByChannel;
+use yepiao_election::log::opening::Maker;
+use yepiao_election::record::{AuditedRecord, ChosenBy, ExposedChoice, Remarks, RulesSummary, TallyPart, VoteWindow};
+use yepiao_election::roll;
+use yepiao_election::rules::Identification;
+use yepiao_election::weight::Weight;
 
 #[derive(Serialize)]
 pub(super) struct RemarksObject<'r> {

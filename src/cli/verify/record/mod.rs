@@ -9,13 +9,19 @@ mod later;
 mod remarks;
 mod report;
 
+use std::fs::File;
+use std::path::Path;
+
 pub(in crate::cli) use ballots::describe_losses;
 pub(super) use json::DESCRIPTION;
 pub(in crate::cli) use later::{address, entries};
 pub(in crate::cli) use remarks::describe_exposure;
-
-use std::fs::File;
-use std::path::Path;
+use yepiao_election::language::Language;
+use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
+use yepiao_election::log::loss::Loss;
+use yepiao_election::log::note::{MAX_NOTE, Note, NoteFault};
+use yepiao_election::log::receipt::{Receipt, ReceiptFault};
+use yepiao_election::record::{AuditedRecord, ContinuedLog, LaterFault, Record, RecordComparison, audit, compare};
 
 use self::beside::{Beside, BesideFiles};
 use super::input::{Input, Obstacle, Watched};
@@ -24,12 +30,6 @@ use crate::cli::files::as_utf8;
 use crate::cli::terminal::print;
 use crate::cli::vault::read_small;
 use crate::cli::{Exit, Unusable};
-use crate::election::language::Language;
-use crate::election::log::checkpoint::{Checkpoint, CheckpointFault};
-use crate::election::log::loss::Loss;
-use crate::election::log::note::{MAX_NOTE, Note, NoteFault};
-use crate::election::log::receipt::{Receipt, ReceiptFault};
-use crate::election::record::{AuditedRecord, ContinuedLog, LaterFault, Record, RecordComparison, audit, compare};
 
 /// Opens and checks a record for another command, which goes on with it if nothing is wrong.
 pub(in crate::cli) fn audited(path: &Path, lang: Language) -> Result<(Record<Watched<File>>, AuditedRecord), Unusable> {

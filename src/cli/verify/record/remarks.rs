@@ -1,15 +1,16 @@
 //! Remarks in the report for people: what a reader must know beside the result.
 
+use yepiao_election::certificate::Decision;
+use yepiao_election::envelope::EnvelopeCounts;
+use yepiao_election::exposure::{SAFE_VOTERS, is_small};
+use yepiao_election::language::Language;
+use yepiao_election::log::opening::Maker;
+use yepiao_election::record::{AuditedRecord, ChosenBy, ExposedChoice, RecordReport, SecondTally, TallyPart};
+use yepiao_election::rules::Identification;
+use yepiao_election::weight::{SquareMetres, Weight};
+
 use crate::cli::terminal::{hanging, printable};
 use crate::cli::verify::human::TEXT;
-use crate::election::certificate::Decision;
-use crate::election::envelope::EnvelopeCounts;
-use crate::election::exposure::{SAFE_VOTERS, is_small};
-use crate::election::language::Language;
-use crate::election::log::opening::Maker;
-use crate::election::record::{AuditedRecord, ChosenBy, ExposedChoice, RecordReport, SecondTally, TallyPart};
-use crate::election::rules::Identification;
-use crate::election::weight::{SquareMetres, Weight};
 
 /// Answers that are listed; JSON has all of them.
 const LISTED: usize = 20;

@@ -1,17 +1,18 @@
 //! The one-page report on a record.
 
+use yepiao_crypto::hash::Digest;
+use yepiao_election::audit::{Report, Status};
+use yepiao_election::certificate::{Decision, DecisionItem, OptionTotals};
+use yepiao_election::evidence::kept::Verdict;
+use yepiao_election::language::{Language, Text};
+use yepiao_election::log::opening::Maker;
+use yepiao_election::record::files::CERTIFICATE;
+use yepiao_election::record::{RecordCheck, RecordCheckResult, RecordReport, RecordStage};
+
 use super::{Checked, ballots, human};
 use crate::cli::terminal::printable;
 use crate::cli::text::{Chinese as _, record_check};
 use crate::cli::verify::sheet::{Code, Finding, Row, Sheet, label_option, name_verdict, shorten};
-use crate::crypto::hash::Digest;
-use crate::election::audit::{Report, Status};
-use crate::election::certificate::{Decision, DecisionItem, OptionTotals};
-use crate::election::evidence::kept::Verdict;
-use crate::election::language::{Language, Text};
-use crate::election::log::opening::Maker;
-use crate::election::record::files::CERTIFICATE;
-use crate::election::record::{RecordCheck, RecordCheckResult, RecordReport, RecordStage};
 
 /// The most characters of a fault on the page.
 const MAX_FAULT_LEN: usize = 200;

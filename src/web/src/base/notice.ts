@@ -1,4 +1,4 @@
-/** The lines of a notice between its title and its signature, as the service prints them (`src/api/render/print/notice.rs`). */
+/** The lines of a notice between its title and its signature, as the service prints them (`crates/api/src/render/print/notice.rs`). */
 
 export interface NoticePart {
   readonly part: string;

@@ -1,4 +1,4 @@
-/** The mark 代录, and the roles that it names (`src/assembly/relay.rs`). */
+/** The mark 代录, and the roles that it names (`crates/assembly/src/relay.rs`). */
 import { said, type Said } from '../audit/said.ts';
 import type { Schema } from './asked.ts';
 

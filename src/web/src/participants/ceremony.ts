@@ -1,6 +1,6 @@
 /**
  * The steps in which n members make a joint key (Pedersen, EUROCRYPT 1991; protocol.md Part II section 6). Messages and the order in which
- * randomness is drawn are those of src/election/participants/ceremony. Every member checks every message; a fault names its sender.
+ * randomness is drawn are those of crates/election/src/participants/ceremony. Every member checks every message; a fault names its sender.
  */
 import {
   certificate,

@@ -1,4 +1,4 @@
-/** The serial of a slip, as people type it: src/election/serial.rs says what is forgiven and why the eighth character is as it is. */
+/** The serial of a slip, as people type it: crates/election/src/serial.rs says what is forgiven and why the eighth character is as it is. */
 export { groupedSerial } from '../base/figures.ts';
 
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';

@@ -6,7 +6,7 @@
  * ballots, from which both archives are written again and compared.
  *
  * The checks stand in `setup.ts`, `votes.ts`, `rebuild.ts` and `count.ts`, in the order of the files of these names in
- * src/election/record/audit, so that the two programs can be read side by side.
+ * crates/election/src/record/audit, so that the two programs can be read side by side.
  */
 import { auditPair, type Audited, type OnProgress } from '../archive/audit.ts';
 import type { Stage } from '../archive/report.ts';

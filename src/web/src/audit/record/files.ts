@@ -1,4 +1,4 @@
-/** The files of a record: their names, how long each may be, and when it is there (src/election/record/mod.rs describes them). */
+/** The files of a record: their names, how long each may be, and when it is there (crates/election/src/record/mod.rs describes them). */
 
 export const MANIFEST = 'manifest.json';
 export const README_ZH = 'README.zh.txt';

@@ -1,4 +1,4 @@
-/** Lays out a board entry as a notice, in the same way as the service prints it (`src/assembly/board.rs`). */
+/** Lays out a board entry as a notice, in the same way as the service prints it (`crates/assembly/src/board.rs`). */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { describePeriod, ACCOUNT_FIGURES } from '../../base/board.ts';
@@ -11,7 +11,7 @@ import { describeExcess } from '../../base/settlement.ts';
 export type EntryText = Pick<Schema<'BoardContent'>, 'title' | 'text' | 'signature' | 'date' | 'settlement' | 'link'> &
   Pick<Schema<'NewBoardEntry'>, 'period' | 'accounts'>;
 
-/** The words between the estate's name and the signer's name (`src/assembly/convener.rs`). */
+/** The words between the estate's name and the signer's name (`crates/assembly/src/convener.rs`). */
 const SIGNER_INFIXES: Readonly<Partial<Record<Convener, Said>>> = {
   preparatory_group: said('业主大会', 'of the assembly'),
   renewal_group: said('业主委员会', 'of the committee'),

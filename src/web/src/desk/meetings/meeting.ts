@@ -15,7 +15,7 @@ export const addDays = (day: string, days: number): string => new Date(Date.pars
 /** Splits the agenda into one item per line. The service takes off pasted numbers. */
 export const splitAgenda = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || []);
 
-/** Must give the same verdict as `src/assembly/meeting/mod.rs`. */
+/** Must give the same verdict as `crates/assembly/src/meeting/mod.rs`. */
 export function computeVerdict(needed: Meeting['needed'], present: number, agreed: number): Verdict {
   if (present < needed.present) return 'too_few_present';
   if (agreed < needed.agreed) return 'not_passed';

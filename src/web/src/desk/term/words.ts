@@ -236,7 +236,7 @@ const CHANGES: Readonly<Record<TermEvent['kind'], Said>> = {
 };
 
 export const listNames = (names: readonly string[]): Said => said(names.join('、'), names.join(', '));
-/** The first sentence of a change's notice, as `src/assembly/term/notices.rs` writes it. */
+/** The first sentence of a change's notice, as `crates/assembly/src/term/notices.rs` writes it. */
 export function previewChangeNotice(name: string, kind: TermEvent['kind'], day: Said): Said {
   const { zh, en } = CHANGES[kind];
   return said(

@@ -1,0 +1,227 @@
+//! Communities (小区).
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::{
+    Body, Call, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes,
+    to_rfc3339,
+};
+use yepiao_flows::Right;
+use yepiao_flows::accounts::communities::CommunitySearch;
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::accounts::{access, communities};
+use yepiao_flows::upkeep::rehearsals;
+use yepiao_store::accounts::community;
+
+/// Which communities are listed.
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+struct CommunitiesQuery {
+    /// Words of the name or the address.
+    #[param(max_length = 100)]
+    q: Option<String>,
+    /// Only those of the street office with this id.
+    #[param(max_length = 100)]
+    office: Option<String>,
+    /// The `next` value from the previous page. Omit it for the first page.
+    #[param(max_length = 4000)]
+    cursor: Option<String>,
+    /// Maximum number of items on the page: 1 to 200, by default 50.
+    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
+    limit: Option<String>,
+}
+
+/// A community's data.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = AboutCommunity)]
+pub(crate) struct CommunityBody {
+    /// The name by which the community is commonly known.
+    #[schema(min_length = 1, max_length = 60, example = "湖光小区")]
+    name: String,
+    #[schema(min_length = 1, max_length = 200)]
+    address: String,
+    /// The local rule set: `jilin-changchun`, `beijing` (paper only), `chongqing`, `henan-zhengzhou`, `shaanxi-xian`, `shandong`,
+    /// `shanghai`, `tianjin`, or `national` for any other region.
+    #[schema(example = "jilin-changchun")]
+    rules: String,
+    /// IANA name of the time zone.
+    #[serde(default = "usual_time_zone")]
+    #[schema(default = "Asia/Shanghai")]
+    time_zone: String,
+    /// The day on which the preparatory group 筹备组 was formed; `null` if unknown. If omitted, the value is not changed.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, format = Date)]
+    group_formed_on: Option<Option<String>>,
+}
+
+/// Distinguishes a field that is `null` from one that is missing.
+fn given<'de, D: serde::Deserializer<'de>>(value: D) -> Result<Option<Option<String>>, D::Error> {
+    Option::deserialize(value).map(Some)
+}
+
+fn usual_time_zone() -> String {
+    "Asia/Shanghai".into()
+}
+
+/// A community.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Community {
+    id: String,
+    name: String,
+    address: String,
+    /// The local rule set.
+    rules: String,
+    /// IANA name of the time zone.
+    time_zone: String,
+    #[schema(format = DateTime)]
+    created_at: String,
+    /// The day on which the preparatory group was formed.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    group_formed_on: Option<String>,
+    /// For a rehearsal: the id of the real community. Missing otherwise.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    rehearsal_of: Option<String>,
+    /// When the rehearsal will be deleted.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    wipe_at: Option<String>,
+    /// The id of its street office.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    office: Option<String>,
+}
+
+impl From<community::Community> for Community {
+    fn from(row: community::Community) -> Self {
+        Self {
+            created_at: to_rfc3339(row.created_at),
+            id: row.id,
+            name: row.name,
+            address: row.address,
+            rules: row.rules,
+            time_zone: row.time_zone,
+            group_formed_on: row.group_formed_on,
+            rehearsal_of: row.rehearsal_of,
+            wipe_at: row.wipe_at.map(to_rfc3339),
+            office: row.office_id,
+        }
+    }
+}
+
+impl From<CommunityBody> for communities::CommunityInput {
+    fn from(body: CommunityBody) -> Self {
+        let CommunityBody { name, address, rules, time_zone, group_formed_on } = body;
+        Self { name, address, rules, time_zone, group_formed_on }
+    }
+}
+
+fn community_reply(status: u16, row: community::Community) -> Result<Reply, yepiao_api::http::failure::Failure> {
+    let version = row.version;
+    Ok(reply::with_version(reply::json(status, &Community::from(row))?, version))
+}
+
+fn created_reply(row: community::Community) -> Result<Reply, yepiao_api::http::failure::Failure> {
+    let location = format!("/api/v1/communities/{}", row.id);
+    Ok(reply::with_header(community_reply(201, row)?, "Location", location))
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, list_communities, create_community, show_community, update_community, begin_rehearsal, end_rehearsal);
+    add_routes!(router, create_in_office);
+}
+
+/// List communities.
+///
+/// Returns the communities in which the caller has a role, and those of the caller's offices. Operators get all communities.
+#[utoipa::path(get, path = "/api/v1/communities",
+    tag = "communities", operation_id = "list", params(CommunitiesQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<Community>))))]
+fn list_communities(call: Call, query: QueryParams<CommunitiesQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
+        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let search = CommunitySearch { words: query.q.as_deref(), office: query.office.as_deref(), community: None };
+        let rows = communities::page(ctx, caller, &search, &after, limit)?;
+        reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], Community::from))
+    })
+}
+
+/// Create a community.
+///
+/// Only operators may do this.
+#[utoipa::path(post, path = "/api/v1/communities",
+    tag = "communities", operation_id = "found", request_body = CommunityBody,
+    responses((status = 201, description = "Entered", body = Community, headers(("Location" = String), ("ETag" = String)))))]
+fn create_community(call: Call, body: Body<CommunityBody>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        access::require_operator(caller)?;
+        created_reply(communities::create(ctx, caller, body.read()?.into())?)
+    })
+}
+
+/// Create a community that belongs to a street office.
+///
+/// Operators, the office's staff and those of its district may do this.
+#[utoipa::path(post, path = "/api/v1/offices/{office}/communities",
+    tag = "communities", params(OfficePath), request_body = CommunityBody,
+    responses((status = 201, description = "Entered", body = Community, headers(("Location" = String), ("ETag" = String)))))]
+fn create_in_office(call: Call, path: PathParams<OfficePath>, body: Body<CommunityBody>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize_office(ctx, caller, &path.office)?;
+        created_reply(communities::create_in_office(ctx, &access, body.read()?.into())?)
+    })
+}
+
+/// Get a community.
+#[utoipa::path(get, path = "/api/v1/communities/{community}",
+    tag = "communities", operation_id = "show", params(CommunityPath),
+    responses((status = 200, description = "The community", body = Community, headers(("ETag" = String)))))]
+fn show_community(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        community_reply(200, communities::get(ctx, &access)?)
+    })
+}
+
+/// Change a community's data.
+///
+/// Only operators, the chair, and the staff of its street office or district may do this.
+#[utoipa::path(put, path = "/api/v1/communities/{community}",
+    tag = "communities", operation_id = "change", params(CommunityPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    request_body = CommunityBody,
+    responses((status = 200, description = "Changed", body = Community, headers(("ETag" = String)))))]
+fn update_community(call: Call, path: PathParams<CommunityPath>, body: Body<CommunityBody>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Change)?;
+        community_reply(200, communities::update(ctx, &access, version?, body.read()?.into())?)
+    })
+}
+
+/// Begin a rehearsal (彩排).
+///
+/// Creates a separate community with the same flats, the same staff and fictional owners. Legal waiting periods do not apply in
+/// it, and it is deleted after a week. Only the chair may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/rehearsal",
+    tag = "communities", operation_id = "rehearse", params(CommunityPath),
+    responses((status = 201, description = "Begun", body = Community, headers(("Location" = String), ("ETag" = String)))))]
+fn begin_rehearsal(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        created_reply(rehearsals::begin(ctx, &access)?)
+    })
+}
+
+/// End a rehearsal.
+///
+/// Deletes the community in the URL with all its data. That community must be a rehearsal. Only its chair may do this.
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/rehearsal",
+    tag = "communities", operation_id = "end_rehearsal", params(CommunityPath), responses((status = 204, description = "Deleted")))]
+fn end_rehearsal(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        rehearsals::end(ctx, &access)?;
+        Ok(reply::no_content())
+    })
+}

@@ -1,0 +1,84 @@
+//! The holidays of years that were announced after the program was built.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::{Body, Call, PendingAnswer, Router, add_routes};
+use yepiao_flows::accounts::access;
+use yepiao_flows::accounts::estate_rules::holidays::{self, DaysOff, KnownYears, YearDays};
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, show_holidays, enter_holidays);
+}
+
+/// Which years of holidays the service has.
+#[derive(Serialize, ToSchema)]
+struct ServiceHolidays {
+    /// The first year, from the current one on, whose holidays the service lacks.
+    missing_year: i16,
+    /// Whether it is time to enter that year: from the November before it on.
+    is_due: bool,
+    /// The years that an operator has entered and that are not over, earliest first.
+    entered: Vec<HolidayYear>,
+}
+
+/// The days off of one year, as the State Council announced them.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct HolidayYear {
+    /// The current year or one of the next two. Neither the program nor the file of `--holidays` may have it.
+    #[schema(minimum = 2000, maximum = 2100)]
+    year: i16,
+    /// They must include 1 January, 1 May and 1 October.
+    #[schema(max_items = 12)]
+    holidays: Vec<HolidayDays>,
+    /// The Saturdays and Sundays on which people work (调休上班), such as `2028-01-22`.
+    #[schema(max_items = 20)]
+    working_weekends: Vec<String>,
+}
+
+/// Up to 14 days off in a row. Those of New Year may begin in December.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct HolidayDays {
+    /// One line of at most 20 characters.
+    name: String,
+    #[schema(format = Date)]
+    from: String,
+    /// The last day.
+    #[schema(format = Date)]
+    to: String,
+}
+
+/// Get the years of holidays that were entered, and the next one that is missing.
+///
+/// Only operators may do this.
+#[utoipa::path(get, path = "/api/v1/system/holidays",
+    tag = "system", responses((status = 200, description = "The years", body = ServiceHolidays)))]
+fn show_holidays(call: Call) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        access::require_operator(caller)?;
+        let KnownYears { missing, is_due, entered } = holidays::load_known_years(ctx)?;
+        let to_view = |(year, YearDays { holidays, working_weekends }): (i16, YearDays)| {
+            let holidays = holidays.into_iter().map(|DaysOff { name, from, to }| HolidayDays { name, from, to }).collect();
+            HolidayYear { year, holidays, working_weekends }
+        };
+        reply::json(200, &ServiceHolidays { missing_year: missing, is_due, entered: entered.into_iter().map(to_view).collect() })
+    })
+}
+
+/// Enter or correct the holidays of a year.
+///
+/// They apply at once on all instances, to every poll whose roll is not published yet. A poll whose roll is published keeps its
+/// rules and its deadlines. Only operators may do this.
+#[utoipa::path(post, path = "/api/v1/system/holidays",
+    tag = "system", request_body = HolidayYear, responses((status = 204, description = "Entered")))]
+fn enter_holidays(call: Call, body: Body<HolidayYear>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        access::require_operator(caller)?;
+        let HolidayYear { year, holidays: days_off, working_weekends } = body.read()?;
+        let days_off = days_off.into_iter().map(|HolidayDays { name, from, to }| DaysOff { name, from, to }).collect();
+        holidays::enter_year(ctx, caller, year, &YearDays { holidays: days_off, working_weekends })?;
+        Ok(reply::no_content())
+    })
+}

@@ -1,0 +1,138 @@
+//! The second factor of staff accounts: codes for whoever is signed in, and the operator's switch.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::{reply, staff_sms};
+use yepiao_api::state::service::Service;
+use yepiao_api::views::polls::BilingualText;
+use yepiao_api::views::staff_codes::StaffCodeSent;
+use yepiao_api::{Answer, Body, Call, PendingAnswer, Result, Router, SmsFault, add_routes};
+use yepiao_assembly::message::set::StaffText;
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::accounts::{access, second_factor, session};
+use yepiao_flows::{Context, FieldFault, Refusal};
+use zeroize::Zeroizing;
+
+/// The longest `code`, as the document says.
+const MAX_CODE_LEN: usize = 40;
+
+/// How the caller's account is protected.
+#[derive(Serialize, ToSchema)]
+struct AccountSecurity {
+    /// Whether the second factor is on. Then a new browser, a new phone number and a new token each need a code.
+    needs_code: bool,
+    /// How many other sessions the account has.
+    other_sessions: i64,
+}
+
+/// Where a code is to go.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct OwnCodeRequest {
+    /// The number that is to replace the account's. Leave it out for a code to the number that the account has.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, nullable = false, max_length = 40)]
+    phone: Option<Zeroizing<String>>,
+}
+
+/// The state of the second factor.
+#[derive(Serialize, ToSchema)]
+struct SecondFactorState {
+    /// Whether staff need a code on a browser that is new to their account.
+    is_on: bool,
+    /// Why no code can be sent with the service's settings, and what to do. Missing if one can.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    obstacle: Option<BilingualText>,
+    /// How many accounts have no phone. While it is on, each names one at its next sign-in.
+    accounts_without_phone: i64,
+    /// The logins that a program has used with a password in the last 30 days, and that have no token. At most 50.
+    programs: Vec<String>,
+}
+
+/// Turns the second factor on or off.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct SecondFactorSwitch {
+    is_on: bool,
+    /// The code from `POST /api/v1/me/codes`. It is not needed if nothing changes.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, max_length = 40)]
+    code: Option<Zeroizing<String>>,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, show_security, send_own_code, show_second_factor, switch_second_factor);
+}
+
+/// Get how the caller's account is protected.
+#[utoipa::path(get, path = "/api/v1/me/security",
+    tag = "me", responses((status = 200, description = "The state", body = AccountSecurity)))]
+fn show_security(call: Call) -> PendingAnswer {
+    call.query_signed_in(|ctx, caller| {
+        let (needs_code, other_sessions) = (second_factor::is_on(ctx)?, session::count_others(ctx, caller)?);
+        reply::json(200, &AccountSecurity { needs_code, other_sessions })
+    })
+}
+
+/// Send the caller a code.
+///
+/// While the second factor is on, a new phone number and a new token need one. An operator also needs one to turn it on or off. A
+/// phone gets one code a minute and ten a day.
+#[utoipa::path(post, path = "/api/v1/me/codes",
+    tag = "me", request_body = OwnCodeRequest, responses((status = 201, description = "Sent", body = StaffCodeSent)))]
+async fn send_own_code(call: Call, body: Body<OwnCodeRequest>) -> Answer {
+    let bytes = body.raw_bytes();
+    if let Some(stored_reply) = call.find_stored_reply(bytes.clone()).await? {
+        return Ok(reply::send(stored_reply));
+    }
+    let recipient = call
+        .query_signed_in_value(move |ctx, caller| {
+            let OwnCodeRequest { phone } = body.read()?;
+            Ok(second_factor::find_own_recipient(ctx, caller, phone.as_deref().map(String::as_str))?)
+        })
+        .await?;
+    let sent = staff_sms::send_code(&call, recipient).await?;
+    call.write_signed_in(bytes, move |_, _| reply::json(201, &sent)).await
+}
+
+fn state_reply(ctx: &mut Context<'_>, service: &Service) -> Result<Reply> {
+    let second_factor::Readiness { is_on, accounts_without_phone, programs } = second_factor::load_readiness(ctx)?;
+    let obstacle = service.sms().check_can_send(StaffText::Code).err().map(|SmsFault(words)| words.into());
+    reply::json(200, &SecondFactorState { is_on, obstacle, accounts_without_phone, programs })
+}
+
+/// Get the state of the second factor.
+///
+/// Only operators may do this.
+#[utoipa::path(get, path = "/api/v1/system/second-factor",
+    tag = "system", responses((status = 200, description = "The state", body = SecondFactorState)))]
+fn show_second_factor(call: Call) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query_signed_in(move |ctx, caller| {
+        access::require_operator(caller)?;
+        state_reply(ctx, &service)
+    })
+}
+
+/// Turn the second factor on or off.
+///
+/// It takes a code to the operator's own phone, so that nobody locks themselves out. Sessions go on. Only operators may do this.
+#[utoipa::path(put, path = "/api/v1/system/second-factor",
+    tag = "system", request_body = SecondFactorSwitch, responses((status = 200, description = "The state", body = SecondFactorState)))]
+fn switch_second_factor(call: Call, body: Body<SecondFactorSwitch>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write_signed_in_or_refuse(body.raw_bytes(), move |ctx, caller| {
+        access::require_operator(caller)?;
+        let SecondFactorSwitch { is_on, code } = body.read()?;
+        if code.as_ref().is_some_and(|code| code.chars().count() > MAX_CODE_LEN) {
+            return Err(Refusal::Field { field: "code", reason: FieldFault::Long }.into());
+        }
+        if is_on && service.sms().check_can_send(StaffText::Code).is_err() {
+            return Err(Refusal::StaffCodeNotSent.into());
+        }
+        match second_factor::switch(ctx, caller, is_on, code.as_deref().map(String::as_str))? {
+            Ok(()) => state_reply(ctx, &service).map(Ok),
+            Err(refusal) => Ok(Err(refusal)),
+        }
+    })
+}

@@ -1,0 +1,161 @@
+//! Signing in, refreshing the session and signing out.
+//!
+//! The access token is kept in the page's memory and sent in the `Authorization` header. The refresh token is a cookie that
+//! scripts cannot read and that is sent only to these routes. Another site cannot set the header that a refresh requires, because
+//! CORS is disabled. In addition, `SameSite=Strict` stops browsers from sending the cookie with cross-site requests.
+
+use actix_web::HttpResponse;
+use serde::Deserialize;
+use utoipa::ToSchema;
+use yepiao_api::http::problem::Problem;
+use yepiao_api::http::session::{
+    COOKIE_NAME, Session, browser_cookie, browser_cookie_name, read_origin, refresh_cookie, session_response,
+};
+use yepiao_api::http::{reply, staff_sms};
+use yepiao_api::views::staff_codes::StaffCodeSent;
+use yepiao_api::{Answer, Body, Call, Code, Router, add_routes};
+use yepiao_flows::Refusal;
+use yepiao_flows::accounts::password::Password;
+use yepiao_flows::accounts::sign_in::{self, SecondProof, SignInAttempt};
+use yepiao_flows::accounts::{program_tokens, second_factor, session};
+use zeroize::Zeroizing;
+
+/// A login name and a password.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct SignIn {
+    /// The login name. It is case-insensitive.
+    #[schema(value_type = String, max_length = 100)]
+    login: Zeroizing<String>,
+    /// The password, or a program's token from `POST /api/v1/me/tokens`.
+    #[schema(value_type = String, format = Password, max_length = 1024)]
+    password: Zeroizing<String>,
+    /// The code from `POST /api/v1/sessions/codes`, or one that the operator made.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, nullable = false, max_length = 40)]
+    code: Option<Zeroizing<String>>,
+    /// For an account without a phone: the number that got the code. It becomes the account's.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, nullable = false, max_length = 40)]
+    phone: Option<Zeroizing<String>>,
+    /// Whether a second cookie spares this browser the code for 30 days. By default it does.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    remember: Option<bool>,
+}
+
+/// Who asks for a code to sign in with.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct SignInCodeRequest {
+    #[schema(value_type = String, max_length = 100)]
+    login: Zeroizing<String>,
+    #[schema(value_type = String, format = Password, max_length = 1024)]
+    password: Zeroizing<String>,
+    /// Where the code goes if the account has no phone. Otherwise it is ignored.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, nullable = false, max_length = 40)]
+    phone: Option<Zeroizing<String>>,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, create_session, send_sign_in_code, refresh_session, end_session);
+}
+
+/// Counts an attempt, and returns it with whether the password is right.
+async fn try_password(
+    call: &Call,
+    login: Zeroizing<String>,
+    password: Zeroizing<String>,
+) -> Result<(SignInAttempt, bool), Problem> {
+    if login.chars().count() > 100 {
+        return Err(call.problem(Refusal::SignInFailed.into()));
+    }
+    let origin = read_origin(call);
+    let attempt = call.write_anonymous_value(move |ctx| Ok(sign_in::begin(ctx, &login, origin.clone())?)).await?;
+    let is_valid = call.check_password(Password::new(password), attempt.password_hash.clone()).await?;
+    Ok((attempt, is_valid))
+}
+
+/// Sign in.
+///
+/// If the operator has turned the second factor on, the right password on a browser that is new to the account gets 403
+/// `sign_in_code_required`, or `phone_required` if the account has no phone. Ask for a code then, and repeat the request with it. A
+/// program sends its token as the password, and needs no code.
+#[utoipa::path(post, path = "/api/v1/sessions",
+    tag = "sessions", operation_id = "open", security(()), request_body = SignIn,
+    responses((status = 201, description = "Signed in", body = Session)))]
+async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
+    call.check_attempt_limit()?;
+    let SignIn { login, password, code, phone, remember } = body.read().map_err(|failure| call.problem(failure))?;
+    let refuse = |refusal: Refusal| call.problem(refusal.into());
+    if program_tokens::has_prefix(&password) {
+        let (login, token, origin) = (login.clone(), password.clone(), read_origin(&call));
+        let opened =
+            call.write_anonymous_value(move |ctx| Ok(program_tokens::open_session(ctx, &login, &token, &origin)?)).await?;
+        if let Some(tokens) = opened {
+            return session_response(&call, tokens.map_err(refuse)?);
+        }
+    }
+    let cookie_name = browser_cookie_name(&login);
+    let browser_secret = call.cookie(&cookie_name).map(Zeroizing::new);
+    let proof = SecondProof { browser_secret, code, phone, remembers: remember.unwrap_or(true) };
+    let (attempt, is_valid) = try_password(&call, login, password).await?;
+    let opened = call.write_anonymous_value(move |ctx| Ok(sign_in::finish(ctx, &attempt, is_valid, &proof)?)).await?;
+    let (tokens, new_browser) = opened.map_err(refuse)?;
+    let mut response = session_response(&call, tokens)?;
+    if let Some(browser) = new_browser {
+        response.add_cookie(&browser_cookie(&call, cookie_name, &browser)).map_err(|_| call.problem(Code::Internal.into()))?;
+    }
+    Ok(response)
+}
+
+/// Send a code to sign in with.
+///
+/// It goes to the account's phone and is valid for ten minutes. A phone gets one code a minute and ten a day.
+#[utoipa::path(post, path = "/api/v1/sessions/codes",
+    tag = "sessions", security(()), request_body = SignInCodeRequest,
+    responses((status = 201, description = "Sent", body = StaffCodeSent)))]
+async fn send_sign_in_code(call: Call, body: Body<SignInCodeRequest>) -> Answer {
+    call.check_attempt_limit()?;
+    let SignInCodeRequest { login, password, phone } = body.read().map_err(|failure| call.problem(failure))?;
+    let (attempt, is_valid) = try_password(&call, login, password).await?;
+    let recipient = call
+        .write_anonymous_value(move |ctx| {
+            Ok(second_factor::find_sign_in_recipient(ctx, &attempt, is_valid, phone.as_deref().map(String::as_str))?)
+        })
+        .await?;
+    let sent = staff_sms::send_code(&call, recipient.map_err(|refusal| call.problem(refusal.into()))?).await?;
+    Ok(reply::send(reply::json(201, &sent).map_err(|failure| call.problem(failure))?))
+}
+
+/// Refresh the session.
+///
+/// Returns a new access token, and a new cookie that replaces the one used.
+#[utoipa::path(post, path = "/api/v1/sessions/refresh",
+    tag = "sessions", operation_id = "refresh", security(()),
+    params(("Yepiao-Session" = String, Header, description = "Always `refresh`. Pages of other sites cannot send this header"),
+        ("Yepiao-Attempt" = Option<String>, Header, nullable = false, description = "A random text that stays the same until an answer has arrived. With it, a request whose answer was lost can be repeated")),
+    responses((status = 201, description = "Continued", body = Session)))]
+async fn refresh_session(call: Call) -> Answer {
+    if call.header("yepiao-session") != Some("refresh") {
+        return Err(call.problem(Code::NoRefreshHeader.into()));
+    }
+    call.check_attempt_limit()?;
+    let Some(secret) = call.cookie(COOKIE_NAME) else { return Err(call.problem(Refusal::SessionEnded.into())) };
+    let (secret, key) = (Zeroizing::new(secret), call.header("yepiao-attempt").filter(|key| !key.is_empty()).map(str::to_owned));
+    let tokens = call.write_anonymous_value(move |ctx| Ok(session::refresh(ctx, &secret, key.as_deref())?)).await?;
+    session_response(&call, tokens.map_err(|refusal| call.problem(refusal.into()))?)
+}
+
+/// Sign out.
+///
+/// The session's tokens become invalid.
+#[utoipa::path(delete, path = "/api/v1/sessions/current",
+    tag = "sessions", operation_id = "close", responses((status = 204, description = "Signed out")))]
+async fn end_session(call: Call) -> Answer {
+    call.write_signed_in_value(|ctx, caller| Ok(session::end(ctx, caller)?)).await?;
+    let mut response = HttpResponse::NoContent();
+    response.cookie(refresh_cookie(&call, "", 0));
+    Ok(response.finish())
+}

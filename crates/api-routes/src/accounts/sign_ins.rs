@@ -1,0 +1,85 @@
+//! The log of sign-ins, and ending one's other sessions.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::{
+    Call, NO_BODY, Page, PageQuery, PendingAnswer, QueryParams, Result, Router, SearchQuery, add_routes, to_rfc3339,
+};
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::accounts::sign_in_log::{self, LoggedSignIn, Origin, SignInEvent};
+use yepiao_flows::accounts::{access, session};
+use yepiao_flows::base::fields;
+
+/// An entry of the log of sign-ins.
+#[derive(Serialize, ToSchema)]
+struct SignInEntry {
+    id: String,
+    #[schema(format = DateTime)]
+    at: String,
+    /// What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds may be added later.
+    event: SignInEvent,
+    /// Missing if no account has the login that was typed.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    login: Option<String>,
+    /// The network address.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    address: Option<String>,
+    /// The beginning of the client's `User-Agent`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    client: Option<String>,
+    /// Whether it opened the caller's session.
+    current: bool,
+}
+
+impl From<LoggedSignIn> for SignInEntry {
+    fn from(LoggedSignIn { id, at, event, login, origin: Origin { address, client }, is_current }: LoggedSignIn) -> Self {
+        Self { id, at: to_rfc3339(at), event, login, address, client, current: is_current }
+    }
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, list_own_sign_ins, end_other_sessions, list_sign_ins);
+}
+
+fn page_reply(entries: Vec<LoggedSignIn>, limit: i64) -> Result<Reply> {
+    reply::json(200, &Page::new(entries, limit, |entry| [entry.id.clone()], SignInEntry::from))
+}
+
+/// List the sign-ins, failures and lock-outs of the caller's account.
+///
+/// They are kept for six months.
+#[utoipa::path(get, path = "/api/v1/me/sign-ins",
+    tag = "me", params(PageQuery), responses((status = 200, description = "A page, newest first", body = inline(Page<SignInEntry>))))]
+fn list_own_sign_ins(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let ([before], limit) = (query.after_key()?, query.fetch_limit()?);
+        page_reply(sign_in_log::own_page(ctx, caller, &before, limit)?, limit)
+    })
+}
+
+/// End the caller's other sessions.
+///
+/// The account's other browsers are forgotten too, so they need a code again. Tokens of programs stay valid.
+#[utoipa::path(delete, path = "/api/v1/me/other-sessions", tag = "me", responses((status = 204, description = "Ended")))]
+fn end_other_sessions(call: Call) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, |ctx, caller| {
+        session::end_others(ctx, caller)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// List the sign-ins, failures and lock-outs of all accounts.
+///
+/// With `q`, only those of the account that has exactly this login. Only operators may do this.
+#[utoipa::path(get, path = "/api/v1/system/sign-ins",
+    tag = "system", params(SearchQuery),
+    responses((status = 200, description = "A page, newest first", body = inline(Page<SignInEntry>))))]
+fn list_sign_ins(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        access::require_operator(caller)?;
+        let (login, page) = (fields::query("q", query.q.as_deref())?, query.page());
+        let ([before], limit) = (page.after_key()?, page.fetch_limit()?);
+        page_reply(sign_in_log::page(ctx, caller, login.as_deref(), &before, limit)?, limit)
+    })
+}

@@ -1,0 +1,275 @@
+//! The staff of a community: inviting them, assigning buildings, removing roles, and contact data.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::{reply, staff_sms};
+use yepiao_api::views::invitations::{Invitation, Link};
+use yepiao_api::{
+    Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes,
+};
+use yepiao_flows::Error;
+use yepiao_flows::accounts::roles::{Right, Role};
+use yepiao_flows::accounts::{access, invite, staff};
+use yepiao_flows::base::fields;
+use yepiao_store::TextEnum;
+use yepiao_store::accounts::invitation::Grant;
+use yepiao_store::accounts::membership::{Membership, StaffRow};
+
+/// Path parameters of a staff member's role.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct RolePath {
+    /// The community's id.
+    community: String,
+    /// The account's id.
+    account: String,
+    /// The role's name.
+    role: String,
+}
+
+impl RolePath {
+    fn role(&self) -> Result<Role, Error> {
+        Role::parse(&self.role).ok_or(Error::NotFound)
+    }
+}
+
+/// Path parameters of a staff member.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct AccountPath {
+    /// The community's id.
+    community: String,
+    /// The account's id.
+    account: String,
+}
+
+/// Path parameters of an invitation.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct InvitationPath {
+    /// The community's id.
+    community: String,
+    /// The invitation's id.
+    invitation: String,
+}
+
+/// A staff member's account with one of their roles.
+#[derive(Serialize, ToSchema)]
+struct StaffMember {
+    /// The account's id.
+    account: String,
+    login: String,
+    name: String,
+    role: Role,
+    /// The buildings assigned to a canvasser.
+    buildings: Vec<String>,
+    /// Whether the person works for the property management company.
+    property_staff: bool,
+    /// The current version. Put it in quotation marks when you send it in `If-Match`.
+    version: i64,
+}
+
+/// A staff member's role after an update.
+#[derive(Serialize, ToSchema)]
+#[schema(as = RoleHeld)]
+struct RoleView {
+    /// The account's id.
+    account: String,
+    role: Role,
+    /// The buildings assigned to a canvasser.
+    buildings: Vec<String>,
+}
+
+/// An invitation to a role.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewInvitation {
+    /// The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`, `canvasser` or `auditor`,
+    /// or somebody of the `property_company`, who sees only the issues assigned to it. The staff of the community's office can
+    /// invite a `chair`, unless it has a committee that is able to work.
+    #[schema(example = "canvasser")]
+    role: String,
+    /// The buildings to assign if the role is `canvasser`.
+    #[serde(default)]
+    #[schema(max_items = 200)]
+    buildings: Vec<String>,
+    /// Whether the person works for the property management company.
+    #[serde(default)]
+    property_staff: bool,
+    /// The invited person's name. It is only a label: anyone who has the link can use it under any name.
+    #[schema(max_length = 40, nullable = false)]
+    name: Option<String>,
+}
+
+/// The buildings assigned to a canvasser.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct Assignment {
+    #[schema(max_items = 200)]
+    buildings: Vec<String>,
+}
+
+/// The reason for viewing somebody's phone number.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct Purpose {
+    /// Why the number is needed: `call`, `slips`, `meeting` or `complaint`.
+    #[schema(example = "call")]
+    purpose: String,
+}
+
+/// A staff member's contact data.
+#[derive(Serialize, ToSchema)]
+struct Contact {
+    /// The phone number. Missing if the person did not provide one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    phone: Option<String>,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(
+        router,
+        list_staff,
+        assign_buildings,
+        remove_role,
+        show_phone,
+        create_reset_link,
+        create_invitation,
+        list_invitations,
+        withdraw_invitation
+    );
+}
+
+fn role_view(row: &Membership) -> Result<RoleView, Error> {
+    let buildings = staff::parse_buildings(&row.buildings)?;
+    Ok(RoleView { account: row.account_id.clone(), role: row.role, buildings })
+}
+
+/// List the staff.
+///
+/// Canvassers may not use this endpoint.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/staff",
+    tag = "staff", operation_id = "list", params(CommunityPath, PageQuery),
+    responses((status = 200, description = "A page, ordered by account and role", body = inline(Page<StaffMember>))))]
+fn list_staff(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeStaff)?;
+        let (limit, [account, role]) = (page.fetch_limit()?, page.after_key()?);
+        let records = staff::page(ctx, &access, (&account, &role), limit)?;
+        let to_item = |row: StaffRow| StaffMember {
+            account: row.membership.account_id,
+            login: row.login,
+            name: row.name,
+            role: row.membership.role,
+            buildings: staff::parse_buildings(&row.membership.buildings).unwrap_or_default(),
+            property_staff: row.membership.property_staff,
+            version: row.membership.version,
+        };
+        let key = |row: &StaffRow| [row.membership.account_id.clone(), row.membership.role.as_str().to_owned()];
+        reply::json(200, &Page::new(records, limit, key, to_item))
+    })
+}
+
+/// Assign buildings to a canvasser.
+///
+/// Replaces the buildings assigned earlier. Only the chair may do this.
+#[utoipa::path(put, path = "/api/v1/communities/{community}/staff/{account}/roles/{role}/buildings",
+    tag = "staff", operation_id = "assign", params(RolePath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
+    request_body = Assignment,
+    responses((status = 200, description = "Assigned", body = RoleView, headers(("ETag" = String)))))]
+fn assign_buildings(call: Call, path: PathParams<RolePath>, body: Body<Assignment>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
+        let row = staff::find_membership(ctx, &access, &path.account, path.role()?)?;
+        let (key, version) = ((row.account_id.as_str(), row.role), version?);
+        let row = staff::assign_buildings(ctx, &access, key, version, &body.read()?.buildings)?;
+        Ok(reply::with_version(reply::json(200, &role_view(&row)?)?, row.version))
+    })
+}
+
+/// Remove a role.
+///
+/// This takes effect immediately. The caller must be allowed to grant the role.
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/staff/{account}/roles/{role}",
+    tag = "staff", operation_id = "remove", params(RolePath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
+    responses((status = 204, description = "Removed")))]
+fn remove_role(call: Call, path: PathParams<RolePath>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
+        staff::find_membership(ctx, &access, &path.account, path.role()?)?;
+        staff::remove(ctx, &access, (&path.account, path.role()?), version?)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Get a staff member's phone number.
+///
+/// The request and its purpose are recorded in the audit log.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/staff/{account}/contact",
+    tag = "staff", operation_id = "contact", params(AccountPath), request_body = Purpose,
+    responses((status = 200, description = "The phone number", body = Contact)))]
+fn show_phone(call: Call, path: PathParams<AccountPath>, body: Body<Purpose>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeContacts)?;
+        let phone = staff::read_phone(ctx, &access, &path.account, &body.read()?.purpose)?;
+        reply::json(200, &Contact { phone: phone.map(|phone| phone.to_string()) })
+    })
+}
+
+/// Create a password reset link for a staff member.
+///
+/// The caller must be allowed to grant every role that the account has. With the fourth set of templates, its phone is told.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/staff/{account}/reset",
+    tag = "staff", operation_id = "reset", params(AccountPath), responses((status = 201, description = "The link", body = Link)))]
+async fn create_reset_link(call: Call, path: PathParams<AccountPath>) -> Answer {
+    let (service, account) = (call.shared_service(), path.account.clone());
+    let link = call.write_signed_in_reply(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
+        reply::json(201, &Link::new(&service, invite::create_reset(ctx, &access, &path.account)?))
+    });
+    staff_sms::send_reset_link(&call, link.await?, account).await
+}
+
+/// Invite somebody to take a role.
+///
+/// An operator who is also the chair can accept the link with their own account through `POST /api/v1/invitations/join`.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/invitations",
+    tag = "staff", operation_id = "invite_somebody", params(CommunityPath), request_body = NewInvitation,
+    responses((status = 201, description = "The link", body = Link)))]
+fn create_invitation(call: Call, path: PathParams<CommunityPath>, body: Body<NewInvitation>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Invite)?;
+        let NewInvitation { role, buildings, property_staff, name } = body.read()?;
+        let invitation = if Grant::parse(&role) == Some(Grant::PropertyCompany) {
+            invite::create_for_company(ctx, &access, &buildings, name)?
+        } else {
+            let role = fields::parse_enum("role", &role)?;
+            invite::create_for_role(ctx, &access, invite::RoleOffer { role, buildings, property_staff, name })?
+        };
+        reply::json(201, &Link::new(&service, invitation))
+    })
+}
+
+/// List invitations, without their links.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/invitations",
+    tag = "staff", operation_id = "invitations", params(CommunityPath, PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<Invitation>))))]
+fn list_invitations(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Invite)?;
+        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let records = invite::page(ctx, &access, &after, limit)?;
+        reply::json(200, &Page::new(records, limit, |row| [row.id.clone()], |row| Invitation::new(row, ctx.now)))
+    })
+}
+
+/// Withdraw an unused invitation.
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/invitations/{invitation}",
+    tag = "staff", operation_id = "withdraw", params(InvitationPath), responses((status = 204, description = "Withdrawn")))]
+fn withdraw_invitation(call: Call, path: PathParams<InvitationPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Invite)?;
+        invite::withdraw(ctx, &access, &path.invitation)?;
+        Ok(reply::no_content())
+    })
+}

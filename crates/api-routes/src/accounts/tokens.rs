@@ -1,0 +1,139 @@
+//! Tokens with which programs sign in.
+
+use actix_web::web::Bytes;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::http::session::read_origin;
+use yepiao_api::{
+    Answer, Body, Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router, add_routes, to_rfc3339,
+};
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::accounts::password::Password;
+use yepiao_flows::accounts::program_tokens::{self, ListedToken, TokenRequest};
+use yepiao_flows::accounts::{access, sign_in};
+use zeroize::Zeroizing;
+
+/// Path parameters of a token.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct TokenPath {
+    /// The token's id.
+    token: String,
+}
+
+/// What a new token is for, and the proof that the account's owner asks for it.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewProgramToken {
+    /// Which program gets it.
+    #[schema(min_length = 1, max_length = 40)]
+    name: String,
+    /// The account's password.
+    #[schema(value_type = String, format = Password, max_length = 1024)]
+    password: Zeroizing<String>,
+    /// The code from `POST /api/v1/me/codes`, while the second factor is on.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, nullable = false, max_length = 40)]
+    code: Option<Zeroizing<String>>,
+}
+
+/// A new token. It cannot be shown again.
+#[derive(Serialize, ToSchema)]
+struct CreatedProgramToken {
+    id: String,
+    /// The program sends this as the `password` of `POST /api/v1/sessions`, with the account's login.
+    token: String,
+}
+
+/// A valid token.
+#[derive(Serialize, ToSchema)]
+struct ProgramToken {
+    id: String,
+    /// Which program has it.
+    name: String,
+    /// The login of its account.
+    login: String,
+    #[schema(format = DateTime)]
+    created_at: String,
+    /// When a program last signed in with it. Missing if none has.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    used_at: Option<String>,
+}
+
+impl From<ListedToken> for ProgramToken {
+    fn from(ListedToken { token, login }: ListedToken) -> Self {
+        let (created_at, used_at) = (to_rfc3339(token.created_at), token.used_at.map(to_rfc3339));
+        Self { id: token.id, name: token.name, login, created_at, used_at }
+    }
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, create_token, list_own_tokens, list_tokens, revoke_token);
+}
+
+fn page_reply(tokens: Vec<ListedToken>, limit: i64) -> Result<Reply> {
+    reply::json(200, &Page::new(tokens, limit, |listed| [listed.token.id.clone()], ProgramToken::from))
+}
+
+/// Make a token for a program.
+///
+/// The program signs in with it in the place of the password, needs no code, and has the rights of the caller's account. A token is
+/// valid until it is revoked, or until the password is set through a reset link.
+#[utoipa::path(post, path = "/api/v1/me/tokens",
+    tag = "me", request_body = NewProgramToken, responses((status = 201, description = "The token", body = CreatedProgramToken)))]
+async fn create_token(call: Call, body: Body<NewProgramToken>) -> Answer {
+    let login = call.query_signed_in_value(|ctx, caller| Ok(access::authenticate(ctx, &caller.session)?.1.login)).await?;
+    call.check_attempt_limit()?;
+    let NewProgramToken { name, password, code } = body.read().map_err(|failure| call.problem(failure))?;
+    // A stored reply keeps a quick digest of its request, so the password is left out of that.
+    let request = Bytes::from(name.clone());
+    if let Some(stored_reply) = call.find_stored_reply(request.clone()).await? {
+        return Ok(reply::send(stored_reply));
+    }
+    let origin = read_origin(&call);
+    let attempt = call.write_anonymous_value(move |ctx| Ok(sign_in::begin(ctx, &login, origin.clone())?)).await?;
+    let password_ok = call.check_password(Password::new(password), attempt.password_hash.clone()).await?;
+    call.write_signed_in_or_refuse(request, move |ctx, caller| {
+        let request = TokenRequest { name: &name, attempt: &attempt, password_ok, code: code.as_deref().map(String::as_str) };
+        match program_tokens::create(ctx, caller, &request)? {
+            Ok((id, token)) => reply::json(201, &CreatedProgramToken { id, token: token.to_string() }).map(Ok),
+            Err(refusal) => Ok(Err(refusal)),
+        }
+    })
+    .await
+}
+
+/// List the valid tokens of the caller's account.
+#[utoipa::path(get, path = "/api/v1/me/tokens",
+    tag = "me", params(PageQuery), responses((status = 200, description = "A page, oldest first", body = inline(Page<ProgramToken>))))]
+fn list_own_tokens(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let ([after], limit) = (query.after_key()?, query.fetch_limit()?);
+        page_reply(program_tokens::own_page(ctx, caller, &after, limit)?, limit)
+    })
+}
+
+/// List the valid tokens of all accounts.
+///
+/// Only operators may do this.
+#[utoipa::path(get, path = "/api/v1/system/tokens",
+    tag = "system", params(PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<ProgramToken>))))]
+fn list_tokens(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let ([after], limit) = (query.after_key()?, query.fetch_limit()?);
+        page_reply(program_tokens::page(ctx, caller, &after, limit)?, limit)
+    })
+}
+
+/// Revoke a token.
+///
+/// The sessions that it opened end at once. Everybody may revoke their own, and operators anybody's.
+#[utoipa::path(delete, path = "/api/v1/tokens/{token}",
+    tag = "me", params(TokenPath), responses((status = 204, description = "Revoked")))]
+fn revoke_token(call: Call, path: PathParams<TokenPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        program_tokens::revoke(ctx, caller, &path.token)?;
+        Ok(reply::no_content())
+    })
+}

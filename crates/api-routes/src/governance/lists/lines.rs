@@ -1,0 +1,397 @@
+//! Staff routes for entering and reading a list's lines (the voters' responses), and for scans of signed papers.
+
+use actix_web::web::{Bytes, Payload};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::state::clock::parse_time_field;
+use yepiao_api::state::uploads::Uploader;
+use yepiao_api::views::agenda::convert_all;
+use yepiao_api::views::lists::{ListPath, parse_answers, to_answer_fields};
+use yepiao_api::views::receipts::ListReceipt;
+use yepiao_api::views::rolls::Address;
+use yepiao_api::{Answer, Body, Call, PathParams, PendingAnswer, QueryParams, Router, add_routes, to_rfc3339};
+use yepiao_assembly::list::{LineMark, Status, Way};
+use yepiao_flows::accounts::access;
+use yepiao_flows::base::{fields, files};
+use yepiao_flows::governance::lists::entry::{self, Household, LineEntryOutcome};
+use yepiao_flows::governance::lists::lines::{
+    self, Evidence, LineContent, LineDetails, NewLine, OwnerComment, RankedLine, Response,
+};
+use yepiao_flows::governance::lists::{self, scans};
+use yepiao_flows::{Error, Right};
+use yepiao_store::Millis;
+use yepiao_store::base::file::{File, StoredMediaType};
+
+/// A free-text comment by an owner.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct ListRemark {
+    /// The number of the draft's paragraph, from 1. Missing if the comment is about the whole text.
+    #[cfg_attr(true, serde(default, skip_serializing_if = "Option::is_none"), schema(nullable = false, minimum = 1))]
+    paragraph: Option<u32>,
+    #[schema(max_length = 1000)]
+    text: String,
+}
+
+impl From<ListRemark> for OwnerComment {
+    fn from(ListRemark { paragraph, text }: ListRemark) -> Self {
+        Self { paragraph, text }
+    }
+}
+
+impl From<OwnerComment> for ListRemark {
+    fn from(OwnerComment { paragraph, text }: OwnerComment) -> Self {
+        Self { paragraph, text }
+    }
+}
+
+/// A response (line) that the staff enter on behalf of an owner.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewListLine {
+    /// A random id that the client generates.
+    #[schema(pattern = "^[0-9a-f]{32}$")]
+    id: String,
+    /// The voter's key, from the list of households.
+    #[schema(max_length = 100)]
+    voter: String,
+    /// How the response was collected. `phone` is not allowed here.
+    way: Way,
+    /// For each question, the index of the chosen option (from 0), or `null` for no answer.
+    #[serde(default)]
+    answers: Vec<Option<usize>>,
+    /// In place of `answers`: for each question, the indexes of all chosen options. Several need a question with `multiple`.
+    #[serde(default)]
+    choices: Vec<Vec<usize>>,
+    comment: Option<ListRemark>,
+    /// Set to true if the owner withdraws their earlier response.
+    #[serde(default)]
+    withdraw: bool,
+    /// Set to true if the voter's latest line was entered wrongly. That line then stops counting, even if it was signed later
+    /// than this one. Only `paper` and `mandate` lines can be corrected, also withdrawals; comments on a draft cannot.
+    #[serde(default)]
+    corrects: bool,
+    /// When the owner signed. Of a voter's lines, the one signed last counts. The default is now; a future time is treated as
+    /// now.
+    #[schema(format = DateTime, max_length = 40)]
+    at: Option<String>,
+    /// Required for `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box. It needs a stroke.
+    #[schema(max_length = 16000, pattern = "^M[ML0-9 ]*$", example = "M20 150L580 160")]
+    signature: Option<String>,
+    /// Required for `paper` and `mandate`: the id of the scan.
+    #[schema(max_length = 64)]
+    scan: Option<String>,
+    /// Required for `mandate`: the name of the proxy who signed for the owner.
+    #[schema(max_length = 40)]
+    agent: Option<String>,
+}
+
+impl NewListLine {
+    /// Returns the voter's key and the line.
+    fn parse(self, now: Millis) -> Result<(String, NewLine), Error> {
+        let Self { id, voter, way, answers, choices, comment, withdraw, at, signature, scan, agent, corrects: _ } = self;
+        let at = at.map_or(Ok(now), |at| parse_time_field("at", &at))?;
+        let answers = parse_answers(answers, choices)?;
+        let statement = Response { answers, comment: comment.map(OwnerComment::from), is_withdrawal: withdraw };
+        let evidence = Evidence { signature, scan, agent };
+        Ok((
+            voter,
+            NewLine { id, way, at, statement, evidence, entered_by: None, corrects: None, sender: None, petition_note: None },
+        ))
+    }
+}
+
+/// A voter of a list. Shows whether the voter has responded, but not the answers.
+#[derive(Serialize, ToSchema)]
+struct ListHousehold {
+    /// The voter's key. It stays the same when other flats of the roll change.
+    voter: String,
+    /// The building of the first flat in `units`.
+    building: String,
+    stair: String,
+    room: String,
+    /// The voter's flats in the buildings that the list covers. Canvassers get only the flats in their own buildings.
+    units: Vec<Address>,
+    /// The owner's masked name, such as `王**`.
+    name: String,
+    /// The area in 0.01 m².
+    area: u64,
+    /// Whether the roll has a mobile number of the voter.
+    has_phone: bool,
+    answered: bool,
+    /// How the voter's valid response was collected.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    way: Option<Way>,
+    /// When the voter's valid response was signed.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    at: Option<String>,
+    /// How the withdrawal was collected, if the voter's last line is one.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    withdrawn: Option<Way>,
+}
+
+impl From<Household> for ListHousehold {
+    fn from(Household { key, units, masked_name, area, has_phone, answered, withdrawn }: Household) -> Self {
+        let first_unit = units.first().cloned().map(|unit| (unit.building, unit.stair, unit.room));
+        let (building, stair, room) = first_unit.unwrap_or_default();
+        let (way, at) = answered.map(|(way, at)| (way, to_rfc3339(at))).unzip();
+        let (units, answered) = (convert_all(units), answered.is_some());
+        Self { voter: key, building, stair, room, units, name: masked_name, area, has_phone, answered, way, at, withdrawn }
+    }
+}
+
+/// Query parameters for finding households.
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct HouseholdQuery {
+    /// Returns only the voters of this flat, or of this building, stair or room, in any spelling: `3-1-0501`, `三栋一单元`, `501`.
+    #[param(max_length = 100)]
+    q: Option<String>,
+}
+
+/// The voters of a list, in the order of the roll.
+#[derive(Serialize, ToSchema)]
+struct ListHouseholds {
+    /// The server's current time, so that a phone can correct for a wrong clock.
+    #[schema(format = DateTime)]
+    now: String,
+    items: Vec<ListHousehold>,
+}
+
+/// The result of recording an owner's response to a list.
+#[derive(Serialize, ToSchema)]
+#[schema(as = EnteredListLine)]
+struct LineEntryResult {
+    /// The id that the client sent.
+    id: String,
+    /// Whether this line counts. False if the owner has a line that was signed later.
+    counts: bool,
+    /// Whether this request queued an SMS to the owner.
+    told: bool,
+    household: ListHousehold,
+    /// The receipt, which the owner can also fetch with a pass.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    receipt: Option<ListReceipt>,
+}
+
+/// One response (line) of a voter, with the owner's name.
+#[derive(Serialize, ToSchema)]
+struct ListLine {
+    id: String,
+    /// The voter's key.
+    voter: String,
+    /// The voter's flats at the time when the service received the line.
+    units: Vec<Address>,
+    name: String,
+    /// The area in 0.01 m².
+    area: u64,
+    /// For each question, the index of the chosen option, or `null` for no answer. Empty for a withdrawal.
+    answers: Vec<Option<usize>>,
+    /// For each question, the indexes of all chosen options. Of several, `answers` has only the first.
+    choices: Vec<Vec<usize>>,
+    /// Whether the line is a withdrawal, also if another line has replaced it.
+    withdraws: bool,
+    /// Whether the staff have corrected the line as a typing mistake.
+    mistyped: bool,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    comment: Option<ListRemark>,
+    way: Way,
+    /// When the owner signed.
+    #[schema(format = DateTime)]
+    at: String,
+    /// When the service received the line.
+    #[schema(format = DateTime)]
+    recorded_at: String,
+    /// Whether the line counts. `replaced`: another line of the voter stands. `lapsed`: the signer no longer owns the flat.
+    status: Status,
+    marks: Vec<LineMark>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    signature: Option<String>,
+    /// The id of the scan.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    scan: Option<String>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    agent: Option<String>,
+    /// The name of the staff member who entered the line.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    entered_by: Option<String>,
+}
+
+impl From<LineDetails> for ListLine {
+    fn from(LineDetails { line, voter_key, evidence, entered_by_name }: LineDetails) -> Self {
+        let RankedLine {
+            row, content: LineContent { units, names, area, way, statement, .. }, status, marks, is_mistyped, ..
+        } = line;
+        let (answers, choices) = to_answer_fields(&statement.answers);
+        let Evidence { signature, scan, agent } = evidence;
+        Self {
+            id: row.id,
+            voter: voter_key,
+            units: convert_all(units),
+            name: names.join("、"),
+            area,
+            answers,
+            choices,
+            withdraws: statement.is_withdrawal,
+            mistyped: is_mistyped,
+            comment: statement.comment.map(ListRemark::from),
+            way,
+            at: to_rfc3339(row.signed_at),
+            recorded_at: to_rfc3339(row.recorded_at),
+            status,
+            marks,
+            signature,
+            scan,
+            agent,
+            entered_by: entered_by_name,
+        }
+    }
+}
+
+/// All lines of a list, in the order of arrival.
+#[derive(Serialize, ToSchema)]
+struct ListLines {
+    items: Vec<ListLine>,
+}
+
+/// A scan of a signed sheet or of a proxy's mandate.
+#[derive(Serialize, ToSchema)]
+struct ListScan {
+    id: String,
+    media: StoredMediaType,
+    bytes: i64,
+    #[schema(format = DateTime)]
+    created_at: String,
+}
+
+impl From<File> for ListScan {
+    fn from(file: File) -> Self {
+        Self { id: file.id, media: file.media, bytes: file.bytes, created_at: to_rfc3339(file.created_at) }
+    }
+}
+
+/// The scans of a list, oldest first.
+#[derive(Serialize, ToSchema)]
+struct ListScans {
+    items: Vec<ListScan>,
+}
+
+/// Path parameters of a scan.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct ScanPath {
+    /// The community's id.
+    community: String,
+    /// The list's id.
+    list: String,
+    /// The scan's id.
+    scan: String,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_households, enter_line, list_lines, upload_scan, list_scans, download_scan);
+}
+
+/// List the voters of a named list.
+///
+/// The result is not paged, so that a phone can store it for visits without a network. Canvassers get only their own buildings.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/households",
+    tag = "lists", params(ListPath, HouseholdQuery), responses((status = 200, description = "The voters", body = ListHouseholds)))]
+fn list_households(call: Call, path: PathParams<ListPath>, query: QueryParams<HouseholdQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::LookAtOwners)?;
+        let list = lists::load_for_staff(ctx, &access, &path.list)?;
+        let households = match fields::query("q", query.q.as_deref())?.filter(|words| !words.trim().is_empty()) {
+            Some(words) => entry::search_households(ctx, &access, &list, &words)?,
+            None => entry::list_households(ctx, &access, &list)?,
+        };
+        reply::json(200, &ListHouseholds { now: to_rfc3339(ctx.now), items: convert_all(households) })
+    })
+}
+
+/// Enter a response (line) on behalf of an owner.
+///
+/// Sending the same `id` again has no effect. A response signed before `closes_at` is accepted until the list is closed, at the
+/// latest until `entry_ends_at`. It replaces a response that was signed later only if `corrects` is set. Canvassers may
+/// enter responses only for their own buildings.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/lines",
+    tag = "lists", params(ListPath), request_body = NewListLine,
+    responses((status = 200, description = "The line is stored", body = LineEntryResult)))]
+fn enter_line(call: Call, path: PathParams<ListPath>, body: Body<NewListLine>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::EnterLines)?;
+        let list = lists::lock_for_staff(ctx, &access, &path.list)?;
+        let line = body.read()?;
+        let is_correction = line.corrects;
+        let (voter, new_line) = line.parse(ctx.now)?;
+        let id = new_line.id.clone();
+        let LineEntryOutcome { counts, is_owner_notified, household, receipt } =
+            entry::enter_line(ctx, &access, &list, &voter, new_line, is_correction)?;
+        let (household, receipt) = (household.into(), receipt.map(ListReceipt::from));
+        reply::json(200, &LineEntryResult { id, counts, told: is_owner_notified, household, receipt })
+    })
+}
+
+/// List the responses (lines) to a list, with names and signatures.
+///
+/// The access is recorded in the audit log.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/lines",
+    tag = "lists", params(ListPath), responses((status = 200, description = "The lines", body = ListLines)))]
+async fn list_lines(call: Call, path: PathParams<ListPath>) -> Answer {
+    let reply_future = call.write_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let list = lists::load_for_staff(ctx, &access, &path.list)?;
+        reply::json(200, &ListLines { items: convert_all(lines::load_and_log_access(ctx, &access, &list)?) })
+    });
+    Ok(reply::send(reply_future.await?))
+}
+
+/// Upload a scan of a signed sheet or of a proxy's mandate.
+///
+/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines refer to the scan by its id. A list can have up to 500 scans.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/lists/{list}/scans",
+    tag = "lists", params(ListPath),
+    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The PDF or picture"),
+    responses((status = 201, description = "Stored", body = ListScan)))]
+async fn upload_scan(call: Call, path: PathParams<ListPath>, payload: Payload) -> Answer {
+    let (community, id) = (path.community.clone(), path.list.clone());
+    let access_check = call.query_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &community, Right::EnterLines)?;
+        Ok(lists::load_for_staff(ctx, &access, &id).map(drop)?)
+    });
+    access_check.await?;
+    let upload = call.receive_upload(payload, files::Kind::ListScan, Uploader::Staff).await?;
+    call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::EnterLines)?;
+        let list = lists::lock_for_staff(ctx, &access, &path.list)?;
+        reply::json(201, &ListScan::from(scans::upload_scan(ctx, &access, &list, &upload)?))
+    })
+    .await
+}
+
+/// List the scans of a list.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/scans",
+    tag = "lists", params(ListPath), responses((status = 200, description = "The scans", body = ListScans)))]
+fn list_scans(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let list = lists::load_for_staff(ctx, &access, &path.list)?;
+        reply::json(200, &ListScans { items: convert_all(scans::list_scans(ctx, &list)?) })
+    })
+}
+
+/// Download a scan.
+///
+/// The access is recorded in the audit log.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/lists/{list}/scans/{scan}",
+    tag = "lists", params(ScanPath),
+    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")))))]
+async fn download_scan(call: Call, path: PathParams<ScanPath>) -> Answer {
+    let scan_future = call.write_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let list = lists::load_for_staff(ctx, &access, &path.list)?;
+        Ok(scans::load_and_log_access(ctx, &access, &list, &path.scan)?)
+    });
+    let (file, bytes) = scan_future.await?;
+    Ok(reply::file(file.media.as_str(), &format!("scan.{}", file.media.extension()), &bytes))
+}

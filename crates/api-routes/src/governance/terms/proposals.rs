@@ -1,0 +1,126 @@
+//! Changes of the committee that wait for a second party.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::{Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes};
+use yepiao_assembly::term::proposal::{Change, Side};
+use yepiao_assembly::term::{Term, notices};
+use yepiao_flows::accounts::access;
+use yepiao_flows::governance::terms::{self, OpenProposal};
+use yepiao_flows::{Context, Error, Right};
+use yepiao_store::accounts::account;
+use yepiao_store::accounts::membership::Role;
+
+/// Path parameters of a proposal.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct ProposalPath {
+    /// The community's id.
+    community: String,
+    /// The proposal's id.
+    proposal: String,
+}
+
+/// The changes of the current committee that wait for a second party.
+#[derive(Serialize, ToSchema)]
+struct TermProposals {
+    /// Oldest first.
+    proposals: Vec<TermProposal>,
+}
+
+/// A change of the committee that waits for a second party.
+#[derive(Serialize, ToSchema)]
+struct TermProposal {
+    id: String,
+    /// What would change, in Chinese, with one paragraph on each line.
+    text: String,
+    /// The name and login of the account that would get a seat.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    account: Option<String>,
+    /// Whether it is a new committee that would replace the current one.
+    replaces_term: bool,
+    /// The name of the person who entered it.
+    proposed_by: String,
+    #[schema(format = Date)]
+    proposed_on: String,
+    /// `chair`: a chair who is no caretaker, or the operator. `supervisor`: a supervisor; the operator only if there is no other
+    /// than the author.
+    waits_for: Role,
+    /// The last day on which it can be confirmed. Missing if it is in force already, because the estate had no supervisor. To
+    /// confirm it then removes the term's mark `unconfirmed`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    until: Option<String>,
+    /// Whether the caller can confirm it.
+    may_confirm: bool,
+    /// Whether the caller can turn it down, or withdraw it as its author.
+    may_reject: bool,
+}
+
+impl TermProposal {
+    fn load(ctx: &mut Context<'_>, term: &Term, open: OpenProposal) -> Result<Self, Error> {
+        let OpenProposal { proposal, may_confirm, may_reject } = open;
+        let linked_account = match &proposal.change {
+            Change::Details(details) => details.account.as_deref().map(|id| account::by_id(ctx.conn, id)).transpose()?.flatten(),
+            _ => None,
+        };
+        Ok(Self {
+            text: notices::describe_proposal(term, &proposal.change),
+            account: linked_account.map(|row| format!("{} ({})", row.name, row.login)),
+            replaces_term: matches!(proposal.change, Change::NewTerm(_)),
+            proposed_by: account::by_id(ctx.conn, &proposal.by)?.map(|row| row.name).unwrap_or_default(),
+            proposed_on: proposal.on.to_string(),
+            waits_for: if proposal.waits_for == Side::Committee { Role::Chair } else { Role::Supervisor },
+            until: proposal.last_day().map(|day| day.to_string()),
+            may_confirm,
+            may_reject,
+            id: proposal.id,
+        })
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_term_proposals, confirm_term_proposal, reject_term_proposal);
+}
+
+/// List the changes of the committee that wait for a second party.
+///
+/// A request that changes a term is answered with 202 if it has become such a proposal.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/term-proposals",
+    tag = "terms", params(CommunityPath),
+    responses((status = 200, description = "The open proposals", body = TermProposals)))]
+fn list_term_proposals(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let mut proposals = Vec::new();
+        if let Some(stored_term) = terms::find_term_for_proposals(ctx, &access)? {
+            for open in terms::list_open_proposals(ctx, &access, &stored_term)? {
+                proposals.push(TermProposal::load(ctx, &stored_term.term, open)?);
+            }
+        }
+        reply::json(200, &TermProposals { proposals })
+    })
+}
+
+/// Confirm a change of the committee.
+///
+/// It takes effect and is posted on the estate's board. Nobody can confirm their own proposal.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/term-proposals/{proposal}/confirm",
+    tag = "terms", params(ProposalPath), responses((status = 204, description = "Confirmed")))]
+fn confirm_term_proposal(call: Call, path: PathParams<ProposalPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        terms::confirm_proposal(ctx, &access, &path.proposal)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Turn down a change of the committee, or withdraw your own.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/term-proposals/{proposal}/reject",
+    tag = "terms", params(ProposalPath), responses((status = 204, description = "Turned down")))]
+fn reject_term_proposal(call: Call, path: PathParams<ProposalPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        terms::reject_proposal(ctx, &access, &path.proposal)?;
+        Ok(reply::no_content())
+    })
+}

@@ -1,0 +1,180 @@
+//! The routes of the API, one file per resource. Each file's `routes` function calls `add_routes!` to register its handlers with
+//! the server and the OpenAPI document. The compiler reports an unregistered handler as dead code. A handler parses the request, calls a flow and builds the reply; it decides nothing itself.
+//!
+//! These modules do not use each other; shared code is in [`paths`](yepiao_api::http::paths) and [`views`](yepiao_api::views). OpenAPI
+//! operation ids are older than the handler names. Do not change them, because clients are generated from them.
+//!
+//! This crate is internal to Yepiao and has no stable API.
+
+mod accounts;
+mod governance;
+mod list;
+mod owners;
+mod upkeep;
+mod voting;
+
+use std::sync::LazyLock;
+
+use actix_web::dev::{ResourceDef, ServiceRequest};
+use actix_web::http::{Method, header};
+use actix_web::web::{self, PayloadConfig};
+use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
+use utoipa::openapi::{OpenApi, PathItem};
+use yepiao_api::http::body::DEFAULT_MAX_BYTES;
+use yepiao_api::http::problem::{Code, Problem};
+use yepiao_api::http::{document, query};
+use yepiao_api::render::pages;
+use yepiao_api::render::pages::GeneratedFile;
+use yepiao_api::state::service::Service;
+use yepiao_api::{Router, Routes};
+
+/// The routes to pass to [`Service::start`].
+pub const ROUTES: Routes = Routes { mount, rewrite: rewrite_head_to_get };
+
+/// Returns all routes of the API. Routes are matched in order, so the voters' routes are registered first.
+pub fn build_router() -> Router {
+    let mut router = Router::default();
+    voting::casting::routes(&mut router);
+    upkeep::health::routes(&mut router);
+    upkeep::service::routes(&mut router);
+    accounts::sessions::routes(&mut router);
+    accounts::me::routes(&mut router);
+    accounts::second_factor::routes(&mut router);
+    accounts::sign_ins::routes(&mut router);
+    accounts::tokens::routes(&mut router);
+    upkeep::system::routes(&mut router);
+    upkeep::usage::routes(&mut router);
+    accounts::holidays::routes(&mut router);
+    upkeep::work::routes(&mut router);
+    upkeep::tasks::routes(&mut router);
+    accounts::invitations::routes(&mut router);
+    accounts::communities::routes(&mut router);
+    accounts::offices::routes(&mut router);
+    upkeep::overview::routes(&mut router);
+    upkeep::retention::routes(&mut router);
+    accounts::staff::routes(&mut router);
+    accounts::warnings::routes(&mut router);
+    governance::terms::routes(&mut router);
+    owners::claims::routes(&mut router);
+    governance::issues::routes(&mut router);
+    owners::pass::routes(&mut router);
+    owners::flats::routes(&mut router);
+    upkeep::home::routes(&mut router);
+    governance::lists::routes(&mut router);
+    governance::petitions::routes(&mut router);
+    voting::nominations::routes(&mut router);
+    accounts::audit::routes(&mut router);
+    owners::messages::routes(&mut router);
+    owners::sms_state::routes(&mut router);
+    voting::notices::routes(&mut router);
+    governance::board::routes(&mut router);
+    governance::take_downs::routes(&mut router);
+    voting::polls::routes(&mut router);
+    voting::shares::routes(&mut router);
+    voting::annexes::routes(&mut router);
+    voting::counting::routes(&mut router);
+    voting::opening::routes(&mut router);
+    voting::doors::routes(&mut router);
+    voting::paper::routes(&mut router);
+    voting::mandates::routes(&mut router);
+    governance::meetings::routes(&mut router);
+    governance::duties::routes(&mut router);
+    voting::filing::routes(&mut router);
+    owners::rolls::routes(&mut router);
+    router
+}
+
+fn openapi_document() -> OpenApi {
+    document::finish_document(build_router().add_to_openapi(document::base()))
+}
+
+/// Returns the OpenAPI document as YAML, which is the content of `openapi.yaml`.
+pub fn openapi() -> Result<String, String> {
+    openapi_document().to_yaml().map_err(|error| error.to_string())
+}
+
+/// The document for readers and generators.
+static OPENAPI_YAML: GeneratedFile = GeneratedFile::new("/api/openapi.yaml", openapi);
+/// The same document for the viewer at `/api/docs`: browsers parse JSON much faster than YAML.
+static OPENAPI_JSON: GeneratedFile =
+    GeneratedFile::new("/api/openapi.json", || openapi_document().to_json().map_err(|error| error.to_string()));
+
+/// All paths with their allowed methods. Used to decide between the status codes 405 and 404.
+struct KnownPaths(Vec<(ResourceDef, String)>);
+
+impl KnownPaths {
+    fn new(document: &OpenApi) -> Self {
+        let allowed_methods = |item: &PathItem| {
+            let support_by_method = [
+                (Method::GET, item.get.is_some()),
+                (Method::HEAD, item.get.is_some()),
+                (Method::PUT, item.put.is_some()),
+                (Method::POST, item.post.is_some()),
+                (Method::DELETE, item.delete.is_some()),
+                (Method::PATCH, item.patch.is_some()),
+            ];
+            support_by_method
+                .iter()
+                .filter(|(_, exists)| *exists)
+                .map(|(method, _)| method.as_str())
+                .collect::<Vec<_>>()
+                .join(", ")
+        };
+        Self(document.paths.paths.iter().map(|(path, item)| (ResourceDef::new(path.as_str()), allowed_methods(item))).collect())
+    }
+
+    fn methods(&self, path: &str) -> Option<&str> {
+        self.0.iter().find(|(pattern, _)| pattern.is_match(path)).map(|(_, methods)| methods.as_str())
+    }
+}
+
+/// Whether a path has its own `HEAD` route. Pages and large files have one, so that `HEAD` does not read their content.
+fn has_head_route(path: &str) -> bool {
+    let is_page = !["/api/", "/health/", "/metrics", "/.well-known/"].iter().any(|prefix| path.starts_with(prefix));
+    is_page || voting::counting::HEAD_PATHS.iter().any(|file| ResourceDef::new(*file).is_match(path))
+}
+
+/// Turns HEAD into GET for paths without a HEAD route. The server omits the body itself (RFC 9110, 9.3.2).
+fn rewrite_head_to_get(mut request: ServiceRequest) -> ServiceRequest {
+    if request.method() == Method::HEAD && !has_head_route(request.path()) {
+        request.head_mut().method = Method::GET;
+        // Range requests are defined only for GET.
+        request.headers_mut().remove(header::RANGE);
+    }
+    request
+}
+
+/// Answers requests that match no route.
+async fn fallback(request: HttpRequest, service: web::Data<Service>) -> HttpResponse {
+    static KNOWN_PATHS: LazyLock<KnownPaths> = LazyLock::new(|| KnownPaths::new(&openapi_document()));
+    match KNOWN_PATHS.methods(request.path()) {
+        Some(methods) => Problem::new(&request, Code::MethodNotAllowed).with_allow_header(methods.to_owned()).error_response(),
+        None => {
+            pages::not_found_page(&request, &service).unwrap_or_else(|| Problem::new(&request, Code::NotFound).error_response())
+        }
+    }
+}
+
+/// Adds all routes to the server. The route that sets the test clock is added only if the clock is adjustable. The route that
+/// lists the test outbox is added only if, in addition, messages are kept in memory.
+fn mount(config: &mut web::ServiceConfig, service: &Service) {
+    config
+        .app_data(PayloadConfig::new(DEFAULT_MAX_BYTES))
+        .app_data(web::QueryConfig::default().error_handler(|fault, request| query::query_problem(request, &fault).into()))
+        .app_data(web::PathConfig::default().error_handler(|_, request| Problem::new(request, Code::NotFound).into()));
+    let mut router = build_router();
+    if service.clock().is_movable() {
+        upkeep::test_clock::routes(&mut router);
+        if service.sms().outbox().is_some() {
+            upkeep::test_outbox::routes(&mut router);
+        }
+    }
+    if service.clock().is_demo() {
+        upkeep::demo::routes(&mut router, service.tour());
+    }
+    router.mount(config);
+    pages::mount(config);
+    OPENAPI_YAML.mount(config);
+    OPENAPI_JSON.mount(config);
+    config.default_service(web::to(fallback));
+}

@@ -1,0 +1,89 @@
+//! A code to the phone that a claimant gives. It proves a new number, and opens the claims that were filed with it.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::views::claims::OwnClaim;
+use yepiao_api::{Answer, Body, Call, CommunityPath, PathParams, Router, add_routes};
+use yepiao_flows::owners::claims;
+use zeroize::Zeroizing;
+
+/// The phone that is to get a code.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct ClaimantPhone {
+    /// A mainland China mobile number.
+    #[schema(value_type = String, max_length = 20)]
+    phone: Zeroizing<String>,
+}
+
+/// The reply to a request for a code. It does not reveal whether a claim has this phone.
+#[derive(Serialize, ToSchema)]
+struct ClaimantChallenge {
+    /// Identifies this request. Send it back together with the code.
+    #[schema(value_type = String)]
+    challenge: Zeroizing<String>,
+}
+
+/// A phone with the code that it received.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct ClaimantProof {
+    #[schema(value_type = String, max_length = 20)]
+    phone: Zeroizing<String>,
+    /// The `challenge` returned when the code was requested.
+    #[schema(value_type = String, max_length = 100)]
+    challenge: Zeroizing<String>,
+    /// The six-digit code from the SMS.
+    #[schema(value_type = String, max_length = 20)]
+    code: Zeroizing<String>,
+}
+
+/// A pass for one phone, with the claims that were filed with it.
+#[derive(Serialize, ToSchema)]
+struct ClaimantPass {
+    /// For an hour it opens these claims in the header `Yepiao-Secret`, and proves the phone of a new one as `phone_pass`.
+    #[schema(value_type = String)]
+    secret: Zeroizing<String>,
+    /// Newest first, at most 50.
+    claims: Vec<OwnClaim>,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, request_claimant_code, create_claimant_pass);
+}
+
+/// Request an SMS code, as a claimant.
+///
+/// The code goes to the phone that is given. The roll is not read.
+#[utoipa::path(post, path = "/api/v1/public/communities/{community}/claims/code",
+    tag = "claims", security(()), params(CommunityPath), request_body = ClaimantPhone,
+    responses((status = 202, description = "The code's challenge", body = ClaimantChallenge)))]
+async fn request_claimant_code(call: Call, path: PathParams<CommunityPath>, body: Body<ClaimantPhone>) -> Answer {
+    call.check_attempt_limit()?;
+    let address = call.client_network();
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let sent = claims::send_code(ctx, &path.community, &body.read()?.phone, address)?;
+        Ok(Ok(reply::json(202, &ClaimantChallenge { challenge: sent.challenge })?))
+    })
+    .await
+}
+
+/// Exchange the SMS code for a claimant's pass and claims.
+#[utoipa::path(post, path = "/api/v1/public/communities/{community}/claims/pass",
+    tag = "claims", security(()), params(CommunityPath), request_body = ClaimantProof,
+    responses((status = 201, description = "The pass", body = ClaimantPass)))]
+async fn create_claimant_pass(call: Call, path: PathParams<CommunityPath>, body: Body<ClaimantProof>) -> Answer {
+    call.check_attempt_limit()?;
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let ClaimantProof { phone, challenge, code } = body.read()?;
+        match claims::issue_pass(ctx, &path.community, &phone, (&challenge, &code))? {
+            Ok(pass) => {
+                let claims = pass.claims.into_iter().map(OwnClaim::from).collect();
+                Ok(Ok(reply::json(201, &ClaimantPass { secret: pass.secret, claims })?))
+            }
+            Err(refusal) => Ok(Err(refusal)),
+        }
+    })
+    .await
+}

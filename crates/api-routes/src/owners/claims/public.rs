@@ -1,0 +1,213 @@
+//! Routes for claimants, without an account: submit a claim, add documents, check its state, withdraw it.
+
+use actix_web::web::Payload;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::state::limits::Submission;
+use yepiao_api::state::uploads::Uploader;
+use yepiao_api::views::claims::to_claimed_unit;
+use yepiao_api::views::rolls::Unit;
+use yepiao_api::{Answer, Body, Call, CommunityPath, PathParams, Router, add_routes, to_rfc3339};
+use yepiao_flows::base::fields;
+use yepiao_flows::base::files::Kind;
+use yepiao_flows::owners::claims::{self, ClaimInput};
+use yepiao_store::owners::claim::{ClaimStatus, RejectionReason};
+use zeroize::Zeroizing;
+
+use crate::owners::claims::StoredFile;
+
+/// Path parameters of a claim.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct ClaimNumberPath {
+    /// The claim's number.
+    number: String,
+}
+
+/// Path parameters of a claim's document.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct ClaimFilePath {
+    /// The claim's number.
+    number: String,
+    /// The document's id.
+    file: String,
+}
+
+/// A claim by somebody who is missing from the roll or wrongly listed.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewClaim {
+    unit: Unit,
+    /// The name as written on the document.
+    #[schema(value_type = String, min_length = 1, max_length = 60, example = "王小明")]
+    name: Zeroizing<String>,
+    /// A mainland China mobile number. It is stored encrypted.
+    #[schema(value_type = String, max_length = 20)]
+    phone: Zeroizing<String>,
+    /// The legal basis: `certificate` 不动产权证书, `contract` 购房合同, `judgment` 判决或裁决, `inheritance` 继承, `construction` 合法建造,
+    /// `handover` 已交付、尚未登记.
+    #[schema(example = "certificate")]
+    basis: String,
+    /// Further remarks.
+    #[schema(value_type = Option<String>, max_length = 500)]
+    note: Option<Zeroizing<String>>,
+    /// Whether the claimant is on the roll and asks for nothing but `phone` as their number. The staff answer within three days.
+    is_phone_change: Option<bool>,
+    /// The pass from `…/claims/pass`. If it is valid for `phone`, the staff see that the claimant has this phone.
+    #[schema(value_type = Option<String>)]
+    phone_pass: Option<Zeroizing<String>>,
+}
+
+/// Number and secret of a new claim. They cannot be shown again.
+#[derive(Serialize, ToSchema)]
+#[schema(as = ClaimMade)]
+struct CreatedClaim {
+    /// The claim's number: 8 characters, of which the last is a check character. It identifies the claim but grants no access.
+    #[schema(example = "K7P4-92XD")]
+    number: String,
+    /// The secret that gives access to the claim. Send it in the `Yepiao-Secret` header.
+    #[schema(value_type = String)]
+    secret: Zeroizing<String>,
+}
+
+/// The state of a claim.
+#[derive(Serialize, ToSchema)]
+struct ClaimState {
+    number: String,
+    state: ClaimStatus,
+    unit: Unit,
+    /// Whether it asks for nothing but another phone number.
+    is_phone_change: bool,
+    /// The day by which the staff answer. Only a waiting change of number has one.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    due_on: Option<String>,
+    #[schema(format = DateTime)]
+    created_at: String,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    decided_at: Option<String>,
+    /// Reason for a rejection.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    reason: Option<RejectionReason>,
+    /// The preparatory group's answer.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(value_type = String, nullable = false))]
+    answer: Option<Zeroizing<String>>,
+    files: Vec<StoredFile>,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, submit_claim, show_claim_state, attach_file, detach_file, withdraw_claim);
+}
+
+/// Register as an owner.
+///
+/// Owners use this if they are missing from the roll or wrongly listed, or have another phone number. The reply does not reveal
+/// who is on the roll. With an owner's pass in the header `Yepiao-Secret`, the claim is listed in that owner's 我家.
+#[utoipa::path(post, path = "/api/v1/public/communities/{community}/claims",
+    tag = "claims", operation_id = "submit", security(()), params(CommunityPath), request_body = NewClaim,
+    responses((status = 201, description = "Number and secret", body = CreatedClaim)))]
+async fn submit_claim(call: Call, path: PathParams<CommunityPath>, body: Body<NewClaim>) -> Answer {
+    call.check_attempt_limit()?;
+    let submitter = call.count_submission(Submission::Claim);
+    let owner_pass = call.secret();
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let NewClaim { unit, name, phone, basis, note, is_phone_change, phone_pass } = body.read()?;
+        let input = ClaimInput {
+            unit: unit.into(),
+            name,
+            phone,
+            basis: fields::parse_enum("basis", &basis)?,
+            note,
+            is_phone_change: is_phone_change.unwrap_or_default(),
+            phone_pass,
+            owner_pass: owner_pass.clone(),
+        };
+        let created_claim = claims::submit(ctx, &path.community, input, submitter)?;
+        Ok(Ok(reply::json(201, &CreatedClaim { number: created_claim.number.grouped(), secret: created_claim.secret })?))
+    })
+    .await
+}
+
+/// Get the state of a claim.
+#[utoipa::path(get, path = "/api/v1/public/claims/{number}",
+    tag = "claims", operation_id = "state", security(()),
+    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, a pass for its phone, or its owner's pass")),
+    responses((status = 200, description = "The claim's state", body = ClaimState)))]
+async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answer {
+    call.check_attempt_limit()?;
+    let secret = call.secret();
+    let state = call.query_anonymous_value(move |ctx| {
+        let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
+        let (person, files) = claims::load_private_data(ctx, &claim)?;
+        let state = ClaimState {
+            due_on: claims::find_due_day(&claim).map(|day| day.to_string()),
+            unit: to_claimed_unit(&claim),
+            number: claim.number,
+            is_phone_change: claim.is_phone_change,
+            state: claim.state,
+            created_at: to_rfc3339(claim.created_at),
+            decided_at: claim.decided_at.map(to_rfc3339),
+            reason: claim.reason,
+            answer: person.and_then(|person| person.answer),
+            files: files.into_iter().map(StoredFile::from).collect(),
+        };
+        reply::json(200, &state)
+    });
+    Ok(reply::send(state.await?))
+}
+
+/// Add a photo or document to a claim.
+///
+/// The body is the file: JPEG, PNG, WebP or PDF, at most 10 MiB. Up to six files can be added while the claim is undecided.
+/// Location and camera data are removed from photos.
+#[utoipa::path(post, path = "/api/v1/public/claims/{number}/files",
+    tag = "claims", operation_id = "attach", security(()),
+    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, a pass for its phone, or its owner's pass")),
+    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The file"),
+    responses((status = 201, description = "The stored file", body = StoredFile)))]
+async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Payload) -> Answer {
+    call.check_attempt_limit()?;
+    let secret = call.secret();
+    let (number, secret_copy) = (path.number.clone(), secret.clone());
+    call.query_anonymous_value(move |ctx| Ok(claims::check_undecided(&claims::find_by_secret(ctx, &number, &secret_copy)?)?))
+        .await?;
+    let upload = call.receive_upload(payload, Kind::Claim, Uploader::Visitor).await?;
+    let stored = call.write_anonymous_value(move |ctx| {
+        let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
+        reply::json(201, &StoredFile::from(claims::add_document(ctx, &claim, &upload)?))
+    });
+    Ok(reply::send(stored.await?))
+}
+
+/// Remove a photo or document from an undecided claim.
+#[utoipa::path(delete, path = "/api/v1/public/claims/{number}/files/{file}",
+    tag = "claims", operation_id = "detach", security(()),
+    params(ClaimFilePath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, or a pass for its phone")),
+    responses((status = 204, description = "Deleted")))]
+async fn detach_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
+    call.check_attempt_limit()?;
+    let secret = call.secret();
+    call.write_anonymous_value(move |ctx| {
+        let claim = claims::find_to_erase(ctx, &path.number, &secret)?;
+        Ok(claims::remove_document(ctx, &claim, &path.file)?)
+    })
+    .await?;
+    Ok(reply::send(reply::no_content()))
+}
+
+/// Withdraw an undecided claim.
+///
+/// Its personal data are erased at once.
+#[utoipa::path(delete, path = "/api/v1/public/claims/{number}",
+    tag = "claims", operation_id = "withdraw", security(()),
+    params(ClaimNumberPath, ("Yepiao-Secret" = String, Header, description = "The claim's secret, or a pass for its phone")),
+    responses((status = 204, description = "Withdrawn")))]
+async fn withdraw_claim(call: Call, path: PathParams<ClaimNumberPath>) -> Answer {
+    call.check_attempt_limit()?;
+    let secret = call.secret();
+    call.write_anonymous_value(move |ctx| {
+        let claim = claims::find_to_erase(ctx, &path.number, &secret)?;
+        Ok(claims::withdraw(ctx, &claim)?)
+    })
+    .await?;
+    Ok(reply::send(reply::no_content()))
+}

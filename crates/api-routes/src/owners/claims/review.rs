@@ -1,0 +1,349 @@
+//! The preparatory group's review of claims. Each access to personal data is logged.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::render::workbook::Cell;
+use yepiao_api::views::voters::Claim;
+use yepiao_api::{Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, QueryParams, Router, add_routes};
+use yepiao_assembly::roll_import::typed;
+use yepiao_assembly::search::Search;
+use yepiao_assembly::spelling::name;
+use yepiao_election::language::Text;
+use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
+use yepiao_flows::accounts::access;
+use yepiao_flows::owners::claims::{self, DocumentData, RollChange};
+use yepiao_flows::owners::rolls::{Owner, UnitContent};
+use yepiao_flows::{Context, Error, FieldFault, Refusal, Right};
+use yepiao_store::owners::claim;
+use zeroize::Zeroizing;
+
+use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list};
+use crate::owners::claims::StoredFile;
+
+/// Path parameters of a claim.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct ClaimPath {
+    /// The community's id.
+    community: String,
+    /// The claim's id.
+    claim: String,
+}
+
+/// Path parameters of a claim's document.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct ClaimFilePath {
+    /// The community's id.
+    community: String,
+    /// The claim's id.
+    claim: String,
+    /// The document's id.
+    file: String,
+}
+
+/// A person whom the roll lists as a right holder of the unit.
+#[derive(Serialize, ToSchema)]
+#[schema(as = OnRoll)]
+struct RollHolder {
+    name: String,
+    /// The last four characters of the ID number.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    last_four: Option<String>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    share: Option<String>,
+    certificate: String,
+}
+
+/// A claim with its personal data and the unit's entry on the roll.
+#[derive(Serialize, ToSchema)]
+#[schema(as = LookedAt)]
+struct ClaimDetails {
+    claim: Claim,
+    /// The claimant's personal data. Missing after the data has been erased.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    claimant: Option<Claimant>,
+    files: Vec<StoredFile>,
+    /// The newest version of the roll; missing if there is none. Send it as `base` when confirming the claim.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    base: Option<String>,
+    /// The unit's right holders; missing if the unit is not on the roll.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    on_roll: Option<Vec<RollHolder>>,
+    /// Whether one of them has the claimant's name, in any script and case.
+    is_name_on_roll: bool,
+    /// Whether the claimant entered a code that went to the phone they gave. That says nothing about who they are.
+    is_phone_proven: bool,
+    /// The unit's area on the roll, in 0.01 m².
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    area_centi_m2: Option<u64>,
+}
+
+/// A claimant's personal data.
+#[derive(Serialize, ToSchema)]
+struct Claimant {
+    #[schema(value_type = String)]
+    name: Zeroizing<String>,
+    #[schema(value_type = String)]
+    phone: Zeroizing<String>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(value_type = String, nullable = false))]
+    note: Option<Zeroizing<String>>,
+    /// The answer that the claimant got.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(value_type = String, nullable = false))]
+    answer: Option<Zeroizing<String>>,
+}
+
+/// A request to reject a claim.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct Rejection {
+    /// `not_proven`, `unreadable`, `other_holder`, `unit_unknown`, `repeated` or `nothing_to_change`. The last one reveals that
+    /// the claimant is on the roll, so use it only for claimants who proved their identity.
+    #[schema(example = "not_proven")]
+    reason: String,
+    /// The answer for the claimant.
+    #[schema(min_length = 1, max_length = 500)]
+    answer: String,
+}
+
+/// A request to confirm a claim. It also says how the roll changes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct Confirmation {
+    /// The version of the roll on which the decision is based: the `base` that was shown with the claim.
+    #[schema(max_length = 40)]
+    base: String,
+    /// How the roll changes. `contact` changes only the phone number, `joins` adds a right holder, `replaces` replaces one or all
+    /// right holders, and `new_unit` adds a unit.
+    #[schema(example = "joins")]
+    becomes: String,
+    /// For `replaces`: the name of the holder to replace. If omitted, all holders are replaced.
+    #[schema(value_type = Option<String>, max_length = 60)]
+    instead_of: Option<Zeroizing<String>>,
+    /// The ID number as written on the document. Only a keyed digest and the last four characters are stored.
+    #[schema(value_type = Option<String>, max_length = 40)]
+    id_number: Option<Zeroizing<String>>,
+    /// The owner's share of the unit (份额).
+    #[schema(max_length = 60)]
+    share: Option<String>,
+    /// The number of the ownership certificate (权证号).
+    #[schema(max_length = 60)]
+    certificate: Option<String>,
+    /// The owner's guardian (监护人).
+    #[schema(max_length = 60)]
+    guardian: Option<String>,
+    /// The unit to add, if `becomes` is `new_unit`.
+    unit: Option<NewUnit>,
+    /// The answer for the claimant.
+    #[schema(min_length = 1, max_length = 500)]
+    answer: String,
+}
+
+/// A unit to be added to the roll.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewUnit {
+    /// `residential`, `shop`, `parking` or `storage`.
+    #[serde(rename = "use")]
+    #[schema(value_type = String, example = "residential")]
+    purpose: UnitUse,
+    /// Area in 0.01 m².
+    #[schema(minimum = 1, maximum = 10_000_000)]
+    area_centi_m2: u64,
+    /// Where the area comes from: the property `register`, a `survey` or the sales `contract`.
+    #[schema(value_type = String, example = "register")]
+    area_basis: AreaBasis,
+}
+
+/// Labels for the legal bases of claims.
+const BASIS_LABELS: &[(&str, Text)] = &[
+    ("certificate", ["不动产权证书（房产证）", "Title deed"]),
+    ("contract", ["购房合同", "Contract of sale"]),
+    ("judgment", ["法院判决或仲裁裁决", "Judgment or award"]),
+    ("inheritance", ["继承", "Inheritance"]),
+    ("construction", ["合法建造", "Lawful building"]),
+    ("handover", ["已交房、还没办证", "Handed over, not yet registered"]),
+];
+
+impl ListRow for claim::Claim {
+    const NAME: &'static str = "claims";
+    const TITLE: Text = ["业主登记", "Claims"];
+    const STATES: &'static [(&'static str, Text)] = &[
+        ("open", ["等待审核", "To be decided"]),
+        ("confirmed", ["已经确认", "Confirmed"]),
+        ("rejected", ["没有通过", "Rejected"]),
+        ("withdrawn", ["本人撤回", "Taken back"]),
+    ];
+    const ORDERS: &'static [Order<Self>] = &[
+        Order::Natural("oldest"),
+        Order::Desc("newest", |claim| claim.id.clone()),
+        Order::Asc("address", |claim| to_unit_address(claim).sort_key()),
+    ];
+    const COLUMNS: &'static [Column<Self>] = &[
+        Column(["楼栋", "Building"], |claim| Cell::text(&claim.building)),
+        Column(["单元", "Stair"], |claim| Cell::text(&claim.stair)),
+        Column(["房号", "Room"], |claim| Cell::text(&claim.room)),
+        Column(["登记时间", "Filed"], |claim| Cell::Time(claim.created_at)),
+        Column(["凭什么", "Basis"], |claim| label_cell(BASIS_LABELS, claim.basis.as_str())),
+        Column(["情况", "State"], Self::state_cell),
+        Column(["处理时间", "Decided"], |claim| Cell::from_option(claim.decided_at, Cell::Time)),
+        Column(["登记号", "Number"], |claim| Cell::text(&claim.number)),
+    ];
+
+    fn key(&self) -> Vec<String> {
+        vec![self.id.clone()]
+    }
+
+    fn state(&self) -> &str {
+        self.state.as_str()
+    }
+
+    fn matches(&self, search: &Search) -> bool {
+        search.is_unit(&to_unit_address(self)) || search.is_number(&self.number)
+    }
+
+    fn names(&self, ctx: &Context<'_>) -> Result<Vec<Zeroizing<String>>, Error> {
+        Ok(claims::claimant_name(ctx, self)?.into_iter().collect())
+    }
+}
+
+fn to_unit_address(claim: &claim::Claim) -> UnitAddress {
+    UnitAddress { building: claim.building.clone(), stair: claim.stair.clone(), room: claim.room.clone() }
+}
+
+impl Confirmation {
+    fn to_roll_change(&self) -> Result<RollChange, Refusal> {
+        let missing = |field| Refusal::Field { field, reason: FieldFault::Empty };
+        let document = DocumentData {
+            id_number: self.id_number.clone(),
+            share: self.share.clone(),
+            certificate: self.certificate.clone(),
+            guardian: self.guardian.clone(),
+        };
+        Ok(match self.becomes.as_str() {
+            "contact" => RollChange::UpdateContact,
+            "joins" => RollChange::AddOwner(document),
+            "replaces" => RollChange::ReplaceOwner { replaced_name: self.instead_of.clone(), document },
+            "new_unit" => {
+                let unit = self.unit.as_ref().ok_or(missing("unit"))?;
+                RollChange::NewUnit { purpose: unit.purpose, area: unit.area_centi_m2, area_basis: unit.area_basis, document }
+            }
+            _ => return Err(Refusal::Field { field: "becomes", reason: FieldFault::Unknown }),
+        })
+    }
+}
+
+fn to_roll_holder(owner: &Owner) -> RollHolder {
+    RollHolder {
+        name: owner.name.clone(),
+        last_four: owner.last_four().map(str::to_owned),
+        share: owner.share.clone(),
+        certificate: owner.certificate.clone(),
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_claims, show_claim, download_file, confirm_claim, reject_claim);
+}
+
+/// List claims without personal data.
+///
+/// Only the preparatory group and supervisors may do this.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/claims",
+    tag = "claims", operation_id = "list", params(CommunityPath, ListQuery<claim::Claim>),
+    responses((status = 200, description = "A page, oldest first", body = inline(ListPage<Claim>))))]
+fn list_claims(call: Call, path: PathParams<CommunityPath>, query: QueryParams<ListQuery<claim::Claim>>) -> PendingAnswer {
+    send_list(call, query.into_inner(), Claim::from, move |ctx, caller, reader| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeClaims)?;
+        reader.read(ctx, access, |ctx, access, [after], limit| Ok(claims::page(ctx, access, &after, limit)?))
+    })
+}
+
+/// Get a claim with its personal data and the unit's entry on the roll.
+///
+/// The access is recorded in the audit log.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/claims/{claim}/look",
+    tag = "claims", operation_id = "look", params(ClaimPath),
+    responses((status = 200, description = "The claim", body = ClaimDetails, headers(("ETag" = String)))))]
+fn show_claim(call: Call, path: PathParams<ClaimPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeClaims)?;
+        let details = claims::get_details(ctx, &access, &path.claim)?;
+        let version = details.claim.version;
+        let names: Vec<String> =
+            details.unit.iter().flat_map(|unit| &unit.owners).map(|owner| typed::name(&owner.name)).collect();
+        let is_name_on_roll =
+            details.person.as_ref().is_some_and(|person| name::find(&typed::name(&person.name), &names).is_some());
+        let view = ClaimDetails {
+            is_name_on_roll,
+            is_phone_proven: details.person.as_ref().is_some_and(|person| person.is_phone_proven),
+            claim: details.claim.into(),
+            claimant: details.person.map(|person| Claimant {
+                name: person.name,
+                phone: person.phone,
+                note: person.note,
+                answer: person.answer,
+            }),
+            files: details.files.into_iter().map(StoredFile::from).collect(),
+            base: details.roll_version,
+            on_roll: details.unit.as_ref().map(|UnitContent { owners, .. }| owners.iter().map(to_roll_holder).collect()),
+            area_centi_m2: details.unit.map(|unit| unit.area),
+        };
+        Ok(reply::with_version(reply::json(200, &view)?, version))
+    })
+}
+
+/// Download a claimant's photo or document.
+///
+/// The access is recorded in the audit log.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/claims/{claim}/files/{file}",
+    tag = "claims", operation_id = "paper", params(ClaimFilePath),
+    responses((status = 200, description = "The file", body = Vec<u8>, content_type = "application/octet-stream",
+        headers(("Content-Disposition" = String)))))]
+async fn download_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
+    let (row, bytes) = call
+        .write_signed_in_value(move |ctx, caller| {
+            let access = access::authorize(ctx, caller, &path.community, Right::SeeClaims)?;
+            Ok(claims::get_file(ctx, &access, &path.claim, &path.file)?)
+        })
+        .await?;
+    Ok(reply::file(row.media.as_str(), &row.id, &bytes))
+}
+
+/// Confirm a claim and create a new version of the roll.
+///
+/// Only the preparatory group may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/claims/{claim}/confirm",
+    tag = "claims", operation_id = "confirm",
+    params(ClaimPath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
+    request_body = Confirmation,
+    responses((status = 200, description = "Confirmed", body = Claim, headers(("ETag" = String)))))]
+fn confirm_claim(call: Call, path: PathParams<ClaimPath>, body: Body<Confirmation>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::DecideClaims)?;
+        let (version, request) = (version?, body.read()?);
+        let row =
+            claims::confirm(ctx, &access, (&path.claim, version), &request.base, &request.to_roll_change()?, &request.answer)?;
+        let version = row.version;
+        Ok(reply::with_version(reply::json(200, &Claim::from(row))?, version))
+    })
+}
+
+/// Reject a claim with a reason.
+///
+/// Only the preparatory group may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/claims/{claim}/reject",
+    tag = "claims", operation_id = "reject",
+    params(ClaimPath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
+    request_body = Rejection,
+    responses((status = 200, description = "Rejected", body = Claim, headers(("ETag" = String)))))]
+fn reject_claim(call: Call, path: PathParams<ClaimPath>, body: Body<Rejection>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::DecideClaims)?;
+        let (version, Rejection { reason, answer }) = (version?, body.read()?);
+        let row = claims::reject(ctx, &access, (&path.claim, version), &reason, &answer)?;
+        let version = row.version;
+        Ok(reply::with_version(reply::json(200, &Claim::from(row))?, version))
+    })
+}

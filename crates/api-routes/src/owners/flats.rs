@@ -1,0 +1,45 @@
+//! The addresses on an estate's roll, for the field in which an owner picks their flat.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::views::agenda::convert_all;
+use yepiao_api::views::rolls::Address;
+use yepiao_api::{Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes};
+use yepiao_flows::owners::rolls::flats;
+
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+struct FlatsQuery {
+    /// One of `buildings`, spelled as there. It is empty where the roll names no building.
+    building: Option<String>,
+}
+
+/// Addresses on the newest roll. They say nothing about who owns a unit.
+#[derive(Serialize, ToSchema)]
+struct EstateFlats {
+    /// Empty without a roll.
+    buildings: Vec<String>,
+    /// The first 2,000 units of the building that was asked for.
+    flats: Vec<Address>,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, list_flats);
+}
+
+/// List an estate's buildings, and the units of one.
+#[utoipa::path(get, path = "/api/v1/public/communities/{community}/flats",
+    tag = "public", security(()), params(CommunityPath, FlatsQuery),
+    responses((status = 200, description = "The addresses", body = EstateFlats)))]
+fn list_flats(call: Call, path: PathParams<CommunityPath>, query: QueryParams<FlatsQuery>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let buildings = flats::list_buildings(ctx, &path.community)?;
+        let flats = match query.building.as_ref().filter(|building| buildings.contains(building)) {
+            Some(building) => convert_all(flats::list_flats(ctx, &path.community, building)?),
+            None => Vec::new(),
+        };
+        Ok(reply::with_no_cache(reply::json(200, &EstateFlats { buildings, flats })?))
+    })
+}

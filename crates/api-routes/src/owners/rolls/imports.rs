@@ -1,0 +1,370 @@
+//! Roll imports: upload a file, check it, and make it a version of the roll or discard it.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use actix_web::web;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::problem::{Code, Problem};
+use yepiao_api::http::reply;
+use yepiao_api::views::rolls::Weights;
+use yepiao_api::{
+    Answer, Body, Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result, Router,
+    add_routes, to_rfc3339,
+};
+use yepiao_assembly::roll_import::{self, Note, Preview, RowPosition as Row};
+use yepiao_election::roll::Finding;
+use yepiao_flows::accounts::access;
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::owners::rolls::complete::{CheckedImport, PreparedImport, ReplaceOptions};
+use yepiao_flows::owners::rolls::create::SavedVersion;
+use yepiao_flows::owners::rolls::import::{self, ImportDraft};
+use yepiao_flows::owners::rolls::{complete, upload};
+use yepiao_flows::{Error, Refusal, Right};
+use yepiao_store::TextEnum;
+use yepiao_store::owners::roll_import::{Import, ImportStatus, ImportSummary};
+
+use crate::owners::rolls::decisions::CheckedChange;
+use crate::owners::rolls::versions::RollVersion;
+use crate::owners::rolls::views::{ColumnMapping, Sheet};
+
+/// Path parameters of an import.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+pub(super) struct ImportPath {
+    /// The community's id.
+    pub(super) community: String,
+    /// The import's id.
+    pub(super) import: String,
+}
+
+/// An entry in the list of imports.
+#[derive(Serialize, ToSchema)]
+#[schema(as = ImportListed)]
+struct ImportListItem {
+    id: String,
+    state: ImportStatus,
+    /// The account that started the import.
+    begun_by: String,
+    #[schema(format = DateTime)]
+    begun_at: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = DateTime)]
+    ended_at: Option<String>,
+    /// The roll version that was created from this import.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    roll: Option<String>,
+}
+
+/// An import.
+#[derive(Serialize, ToSchema)]
+struct RollImport {
+    id: String,
+    state: ImportStatus,
+    /// SHA-256 of the file.
+    file_digest: String,
+    /// The account that started the import.
+    begun_by: String,
+    #[schema(format = DateTime)]
+    begun_at: String,
+    /// The newest version of the roll when the file was uploaded; missing if there was none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    base: Option<String>,
+    /// The roll version that was created from this import.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    roll: Option<String>,
+    /// The preview of the import's result. Missing once the import is completed or discarded.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    preview: Option<ImportPreview>,
+}
+
+/// What the import would produce if it were completed now.
+#[derive(Serialize, ToSchema)]
+struct ImportPreview {
+    sheets: Vec<Sheet>,
+    /// The column mapping that users set by hand. Each key is a column's heading or letter, and each value is a field.
+    columns: ColumnMapping,
+    /// Fields that have no column in the file and therefore get default values.
+    assumed: Vec<&'static str>,
+    /// Notes on what was assumed about the file and which parts were left out. Notes that need checking come first.
+    notes: Vec<ImportNote>,
+    /// Number of rows that need a decision.
+    waiting: usize,
+    /// Number of rows that are held back only because another row of the same unit needs a decision.
+    held: usize,
+    /// The number of rows that users excluded.
+    left_out: usize,
+    /// The number of lines that are not data rows, such as totals, repeated headings and notes.
+    skipped: usize,
+    /// Number of automatic corrections.
+    corrected: usize,
+    /// The ids of decisions that have no effect.
+    unused: Vec<String>,
+    /// Number of accepted units, by use.
+    units: BTreeMap<&'static str, usize>,
+    /// Number of pairs of voters who share some right holders, but not all.
+    overlaps: usize,
+    /// Whether the community's rule set counts parking spaces as area. The totals below cover only the accepted rows.
+    parking_counts: bool,
+    with_parking: Weights,
+    without_parking: Weights,
+}
+
+/// An assumption that the importer made about the file.
+#[derive(Serialize, ToSchema)]
+struct ImportNote {
+    /// The kind of note.
+    #[schema(example = "area_chosen")]
+    code: &'static str,
+    /// Whether somebody should check this note, because the roll may otherwise be wrong or incomplete.
+    check: bool,
+    /// The note's text in Chinese.
+    #[schema(example = "面积按“产证面积”；另有“套内面积”，未采用。")]
+    zh: String,
+    /// The note's text in English.
+    en: String,
+}
+
+impl RollImport {
+    fn new(row: Import, preview: Option<ImportPreview>) -> Self {
+        let begun_at = to_rfc3339(row.begun_at);
+        let Import { id, state, file_digest, begun_by, roll_id, base_id, .. } = row;
+        Self { id, state, file_digest, begun_by, begun_at, base: base_id, roll: roll_id, preview }
+    }
+}
+
+impl ImportPreview {
+    fn new(draft: &ImportDraft, preview: Preview) -> Result<Self> {
+        let notes =
+            preview.notes().into_iter().cloned().map(|Note { code, check, zh, en }| ImportNote { code, check, zh, en }).collect();
+        // An error is not expected here, because the preview accepts only rows that are valid in a roll.
+        let roll = preview.roll.map_err(|_| Refusal::RollContradicts)?;
+        let mut units = BTreeMap::new();
+        for unit in roll.units() {
+            let count: &mut usize = units.entry(unit.purpose.as_str()).or_default();
+            *count = count.saturating_add(1);
+        }
+        let totals = roll.totals();
+        let is_overlap = |finding: &&Finding| matches!(finding, Finding::PartialOverlap { .. });
+        let waiting_rows: std::collections::BTreeSet<Row> = preview.waiting.iter().map(|issue| issue.at).collect();
+        let unused = preview.unused.iter().filter_map(|position| draft.decisions.get(*position));
+        Ok(Self {
+            sheets: preview.layouts.into_iter().map(Sheet::from).collect(),
+            columns: draft.mapping.0.iter().map(|(column, field)| (column.clone(), field.key().to_owned())).collect(),
+            assumed: preview.assumed.into_iter().map(roll_import::Field::key).collect(),
+            notes,
+            waiting: waiting_rows.len(),
+            held: preview.held.len(),
+            left_out: preview.left_out.len(),
+            skipped: preview.skipped.len(),
+            corrected: preview.corrected.len(),
+            unused: unused.map(|recorded| recorded.id.clone()).collect(),
+            units,
+            overlaps: roll.findings().iter().filter(is_overlap).count(),
+            parking_counts: totals.parking_counts,
+            with_parking: totals.with_parking.into(),
+            without_parking: totals.without_parking.into(),
+        })
+    }
+}
+
+/// Options for saving an import as a new version of the roll.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = Taking)]
+struct CompleteImportBody {
+    /// Whether the area of parking spaces is counted. Defaults to the setting in the community's rule set.
+    parking_as_area: Option<bool>,
+    /// The id of the newest roll version. It is required if the roll changed after the upload. By sending it, the caller confirms
+    /// that the changes made since the import's `base` version may be overwritten.
+    over: Option<String>,
+    /// Whether units that are not in the file stay on the roll unchanged. Use it if the file covers only part of the estate.
+    #[serde(default)]
+    #[schema(default = false)]
+    keep_others: bool,
+    /// The maximum number of units that the import may remove. Send the number from its list of changes. The default is ten, but
+    /// at most half of all units. If more would be removed, the request is refused and the problem's `errors` list them.
+    #[schema(maximum = 100000)]
+    most_removed: Option<usize>,
+}
+
+/// The result of an import.
+#[derive(Serialize, ToSchema)]
+#[schema(as = TakenRoll)]
+struct ImportResult {
+    /// Whether the roll changed. If not, `version` is the existing newest version.
+    changed: bool,
+    version: RollVersion,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, create_import, list_imports, show_import, complete_import, discard_import);
+}
+
+/// Upload a file with a roll and start an import.
+///
+/// Accepts `.xlsx`, `.xls`, `.et`, and `.csv` in UTF-8, GB18030 or UTF-16, regardless of the file name. The roll does not change
+/// yet: resolve the flagged rows with `…/decisions`, then finish with `…/take`. Only the chair and members may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports",
+    tag = "imports", operation_id = "begin", params(CommunityPath),
+    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The file, 16 MiB at most"),
+    responses((status = 201, description = "The import", body = RollImport, headers(("Location" = String), ("ETag" = String)))))]
+async fn create_import(call: Call, path: PathParams<CommunityPath>, payload: web::Payload) -> Answer {
+    // Check the caller's rights before reading the large request body.
+    let path_copy = path.clone();
+    call.query_signed_in_value(move |ctx, caller| {
+        Ok(access::authorize(ctx, caller, &path_copy.community, Right::ImportRoll).map(drop)?)
+    })
+    .await?;
+    let bytes = call.receive_file(payload, roll_import::MAX_FILE).await?;
+    let content = bytes.clone();
+    let file = call.run_computation(move || upload::read(&content)).await?.map_err(|error| call.problem(error.into()))?;
+    call.write_signed_in(bytes, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let row = upload::begin(ctx, &access, &file)?;
+        let (version, location) = (row.version, format!("/api/v1/communities/{}/roll/imports/{}", path.community, row.id));
+        let response = reply::with_version(reply::json(201, &RollImport::new(row, None))?, version);
+        Ok(reply::with_header(response, "Location", location))
+    })
+    .await
+}
+
+/// List a community's roll imports.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports",
+    tag = "imports", operation_id = "list", params(CommunityPath, PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<ImportListItem>))))]
+fn list_imports(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
+        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let records = import::page(ctx, &access, &after, limit)?;
+        let to_item = |row: ImportSummary| ImportListItem {
+            id: row.id,
+            state: row.state,
+            begun_by: row.begun_by,
+            begun_at: to_rfc3339(row.begun_at),
+            ended_at: row.ended_at.map(to_rfc3339),
+            roll: row.roll_id,
+        };
+        reply::json(200, &Page::new(records, limit, |row| [row.id.clone()], to_item))
+    })
+}
+
+/// Get an import with a preview of its result.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/imports/{import}",
+    tag = "imports", operation_id = "see", params(ImportPath),
+    responses((status = 200, description = "The import", body = RollImport, headers(("ETag" = String)))))]
+async fn show_import(call: Call, path: PathParams<ImportPath>) -> Answer {
+    let loaded_import = call.query_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
+        Ok(import::load(ctx, &access, &path.import)?)
+    });
+    let (row, draft) = loaded_import.await?;
+    let response = call.run_computation(move || -> Result<Reply> {
+        let preview = match &draft {
+            Some(draft) => Some(ImportPreview::new(draft, draft.preview()?)?),
+            None => None,
+        };
+        let version = row.version;
+        Ok(reply::with_version(reply::json(200, &RollImport::new(row, preview))?, version))
+    });
+    let response = response.await?;
+    call.to_response(response)
+}
+
+/// Make an import the next version of the roll.
+///
+/// The request is refused while rows need a decision. It is also refused if the roll changed after the upload, unless `over` is
+/// the id of the newest version. On success, the uploaded file is deleted. Only the chair and members may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/imports/{import}/take",
+    tag = "imports", operation_id = "accept", params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    request_body = CompleteImportBody,
+    responses((status = 201, description = "A new version", body = ImportResult, headers(("Location" = String))),
+        (status = 200, description = "Nothing changed", body = ImportResult)))]
+async fn complete_import(call: Call, path: PathParams<ImportPath>, body: Body<CompleteImportBody>) -> Answer {
+    let version = call.if_match_version();
+    let (path_copy, request) = (path.clone(), body.clone());
+    let checked = super::decisions::check_change(&call, path_copy, version, move |draft, _| {
+        let CompleteImportBody { parking_as_area, .. } = request.read()?;
+        Ok(complete::check_import(draft, parking_as_area)?)
+    });
+    let prepared = Arc::new(prepare_import(&call, &path, &body, checked.await?).await?);
+    write_row_batches(&call, &path, version, &prepared).await?;
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let version = version?;
+        import::check_open(ctx, &access, &path.import, version)?;
+        body.read()?;
+        let saved = complete::complete_import(ctx, &access, (&path.import, version), prepared.get()?)?;
+        let changed = matches!(saved, SavedVersion::Created(_));
+        let roll = saved.version();
+        let location = format!("/api/v1/communities/{}/roll/versions/{}", path.community, roll.id);
+        let response =
+            reply::json(if changed { 201 } else { 200 }, &ImportResult { changed, version: RollVersion::from_row(roll)? })?;
+        Ok(reply::with_header(response, "Location", location))
+    })
+    .await
+}
+
+/// Prepares the data that will be written for a checked import. It only reads, so it does not block other writers.
+async fn prepare_import(
+    call: &Call,
+    path: &ImportPath,
+    body: &Body<CompleteImportBody>,
+    checked: CheckedChange<CheckedImport>,
+) -> Result<CheckedChange<PreparedImport>, Problem> {
+    let checked = match checked {
+        CheckedChange::Valid(checked) => checked,
+        CheckedChange::Refused(refusal) => return Ok(CheckedChange::Refused(refusal)),
+        CheckedChange::Unchecked => return Ok(CheckedChange::Unchecked),
+    };
+    let (path, body) = (path.clone(), body.clone());
+    call.query_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let CompleteImportBody { over: overwrites, keep_others, most_removed: max_removed, .. } = body.read()?;
+        let options =
+            ReplaceOptions { overwritten_version_id: overwrites, keep_other_units: keep_others, max_removed_units: max_removed };
+        match complete::prepare_import(ctx, &access, &path.import, &options, &checked) {
+            Err(Error::Refused(refusal)) => Ok(CheckedChange::Refused(refusal)),
+            prepared => Ok(CheckedChange::Valid(prepared?)),
+        }
+    })
+    .await
+}
+
+/// Writes the rows of a large import in batches, with one transaction per batch.
+async fn write_row_batches(
+    call: &Call,
+    path: &ImportPath,
+    version: Result<i64, Code>,
+    prepared: &Arc<CheckedChange<PreparedImport>>,
+) -> Result<(), Problem> {
+    let batch_count = prepared.get().map_or(0, PreparedImport::batch_count);
+    for batch in 0..batch_count {
+        let (path, prepared) = (path.clone(), prepared.clone());
+        call.write_signed_in_value(move |ctx, caller| {
+            let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+            import::check_open(ctx, &access, &path.import, version?)?;
+            Ok(complete::write_batch(ctx, &access, prepared.get()?, batch)?)
+        })
+        .await?;
+    }
+    Ok(())
+}
+
+/// Discard an import and delete its file.
+///
+/// Only the chair and members may do this.
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/roll/imports/{import}",
+    tag = "imports", operation_id = "discard", params(ImportPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    responses((status = 204, description = "Deleted")))]
+fn discard_import(call: Call, path: PathParams<ImportPath>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let version = version?;
+        import::check_open(ctx, &access, &path.import, version)?;
+        complete::discard_import(ctx, &access, &path.import, version)?;
+        Ok(reply::no_content())
+    })
+}

@@ -1,0 +1,39 @@
+//! The owner roll (业主名册): imports, versions and units.
+
+mod card;
+mod causes;
+mod columns;
+mod decisions;
+mod import_changes;
+mod imports;
+mod names;
+mod offers;
+mod questions;
+mod rows;
+mod stairs;
+mod template;
+mod units;
+mod versions;
+mod views;
+mod voters;
+mod words;
+
+use yepiao_api::Router;
+
+pub(crate) fn routes(router: &mut Router) {
+    template::routes(router);
+    imports::routes(router);
+    rows::routes(router);
+    decisions::routes(router);
+    causes::routes(router);
+    offers::routes(router);
+    columns::routes(router);
+    questions::routes(router);
+    import_changes::routes(router);
+    versions::routes(router);
+    units::routes(router);
+    stairs::routes(router);
+    card::routes(router);
+    voters::routes(router);
+    words::routes(router);
+}

@@ -1,0 +1,28 @@
+//! The downloadable template for a roll file.
+
+use actix_web::HttpResponse;
+use actix_web::http::header;
+use yepiao_api::render::workbook::XLSX_MEDIA_TYPE;
+use yepiao_api::{Answer, Call, Router, add_routes};
+use yepiao_assembly::roll_import;
+use yepiao_flows::ResultExt as _;
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, download_template);
+}
+
+/// Download the template for a roll.
+///
+/// Returns an `.xlsx` workbook with the columns, their accepted values, and a page that explains them.
+#[utoipa::path(get, path = "/api/v1/roll-template",
+    tag = "imports", operation_id = "template", responses((status = 200, description = "A workbook", body = Vec<u8>,
+    content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")))]
+async fn download_template(call: Call) -> Answer {
+    call.query_signed_in_value(|_, _| Ok(())).await?;
+    let workbook = call.run_computation(roll_import::template).await?.or_fault("the template cannot be written");
+    let workbook = workbook.map_err(|fault| call.problem(fault.into()))?;
+    Ok(HttpResponse::Ok()
+        .content_type(XLSX_MEDIA_TYPE)
+        .insert_header((header::CONTENT_DISPOSITION, "attachment; filename=\"roll.xlsx\""))
+        .body(workbook))
+}

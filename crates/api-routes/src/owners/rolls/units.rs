@@ -1,0 +1,298 @@
+//! Units of the newest version of the roll, for staff.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::render::workbook::Cell;
+use yepiao_api::views::rolls::Address;
+use yepiao_api::{Body, Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Router, add_routes, to_rfc3339};
+use yepiao_assembly::search::Search;
+use yepiao_election::language::Text;
+use yepiao_election::roll::{AreaBasis, IdentityKind, UnitUse};
+use yepiao_flows::accounts::access;
+use yepiao_flows::owners::rolls::correct::{CorrectedOwner, Correction, correct, predict_correction};
+use yepiao_flows::owners::rolls::units::{self, UnitSummary};
+use yepiao_flows::{Context, Error, Right};
+use yepiao_store::TextEnum;
+use zeroize::Zeroizing;
+
+use crate::list::{Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting, send_list};
+use crate::owners::rolls::versions::{RollVersion, USE_LABELS};
+use crate::owners::rolls::views::{LookupPurposeBody, RollEffects};
+
+/// Path parameters of a unit.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct UnitPath {
+    /// The community's id.
+    community: String,
+    /// The unit's id.
+    unit: String,
+}
+
+/// Query parameters for filtering units.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct BuildingQuery {
+    /// Returns only the units of this building. The name can be written in any format, such as `3` or `3号楼`.
+    building: Option<String>,
+}
+
+/// A unit.
+#[derive(Serialize, ToSchema)]
+pub(super) struct RollUnit {
+    /// The unit's id. It changes when anything about the unit changes.
+    id: String,
+    #[serde(flatten)]
+    unit: Address,
+    #[serde(rename = "use")]
+    purpose: UnitUse,
+    /// The area in 0.01 m². Missing if the caller is a canvasser.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    area_centi_m2: Option<u64>,
+    /// Masked names of the right holders.
+    names: String,
+}
+
+impl From<UnitSummary> for RollUnit {
+    fn from(summary: UnitSummary) -> Self {
+        Self {
+            id: summary.id,
+            unit: summary.unit.into(),
+            purpose: summary.purpose,
+            area_centi_m2: summary.area,
+            names: summary.names,
+        }
+    }
+}
+
+impl ListRow for UnitSummary {
+    const NAME: &'static str = "units";
+    const TITLE: Text = ["房屋", "Flats"];
+    const STATES: &'static [(&'static str, Text)] = USE_LABELS;
+    const ORDERS: &'static [Order<Self>] = &[
+        Order::Natural("address"),
+        Order::Desc("largest", |unit| pad_for_sorting(unit.area.unwrap_or_default())),
+        Order::Asc("name", |unit| unit.names.clone()),
+    ];
+    const COLUMNS: &'static [Column<Self>] = &[
+        Column(["楼栋", "Building"], |unit| Cell::text(&unit.unit.building)),
+        Column(["单元", "Stair"], |unit| Cell::text(&unit.unit.stair)),
+        Column(["房号", "Room"], |unit| Cell::text(&unit.unit.room)),
+        Column(["产权人", "Owners"], |unit| Cell::text(&unit.names)),
+        Column(["面积（㎡）", "Area (m²)"], |unit| Cell::from_option(unit.area, Cell::Area)),
+        Column(["用途", "Use"], Self::state_cell),
+    ];
+    const FILTERS: &'static [&'static str] = &["building"];
+
+    fn key(&self) -> Vec<String> {
+        vec![self.sort_key.clone()]
+    }
+
+    fn state(&self) -> &str {
+        self.purpose.as_str()
+    }
+
+    fn matches(&self, search: &Search) -> bool {
+        search.is_unit(&self.unit) || search.is_name(&self.names)
+    }
+
+    fn names(&self, _: &Context<'_>) -> Result<Vec<Zeroizing<String>>, Error> {
+        Ok(self.owners.clone())
+    }
+}
+
+/// A building with its number of units.
+#[derive(Serialize, ToSchema)]
+struct Building {
+    name: String,
+    units: i64,
+}
+
+/// All buildings.
+#[derive(Serialize, ToSchema)]
+struct Buildings {
+    items: Vec<Building>,
+}
+
+/// A unit with its right holders.
+#[derive(Serialize, ToSchema)]
+struct UnitOwners {
+    #[serde(flatten)]
+    unit: Address,
+    owners: Vec<UnitOwner>,
+    /// The co-owner who votes on behalf of all right holders.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    representative: Option<String>,
+}
+
+/// A right holder.
+#[derive(Serialize, ToSchema)]
+struct UnitOwner {
+    name: String,
+    /// The kind of ID number. Missing if there is no ID number.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    kind: Option<IdentityKind>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    guardian: Option<String>,
+    /// The last four characters of the ID number. Missing if the caller is a canvasser.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    last_four: Option<String>,
+    /// Phone numbers, with the preferred one first. Empty if the caller is a canvasser.
+    phones: Vec<String>,
+    /// When the staff last changed or first gave the number for SMS. Missing if it came with the first roll, or if the caller is a
+    /// canvasser.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
+    phone_changed_at: Option<String>,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_units, list_buildings, show_owners, correct_unit, preview_correction);
+}
+
+/// List the units of the newest version of the roll.
+///
+/// Canvassers get only their assigned buildings.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/units",
+    tag = "units", operation_id = "list", params(CommunityPath, BuildingQuery, ListQuery<UnitSummary>),
+    responses((status = 200, description = "A page, by building, stair and room", body = inline(ListPage<RollUnit>))))]
+fn list_units(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    filter: QueryParams<BuildingQuery>,
+    query: QueryParams<ListQuery<UnitSummary>>,
+) -> PendingAnswer {
+    send_list(call, query.into_inner(), RollUnit::from, move |ctx, caller, list| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeUnits)?;
+        let total = filter.building.is_none().then(|| units::count(ctx, &access)).transpose()?;
+        list.read_with_total(ctx, access, total, |ctx, access, [after], limit| {
+            Ok(units::page(ctx, access, filter.building.as_deref(), &after, limit)?)
+        })
+    })
+}
+
+/// List the buildings with their number of units.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/roll/buildings",
+    tag = "units", operation_id = "buildings", params(CommunityPath),
+    responses((status = 200, description = "A page, ordered by name", body = Buildings)))]
+fn list_buildings(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeUnits)?;
+        let items = units::buildings(ctx, &access)?.into_iter().map(|(name, units)| Building { name, units }).collect();
+        reply::json(200, &Buildings { items })
+    })
+}
+
+/// Get a unit's right holders and their contact data.
+///
+/// The request and its purpose are recorded in the audit log. Canvassers see only names.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/units/{unit}/look",
+    tag = "units", operation_id = "look", params(UnitPath), request_body = LookupPurposeBody,
+    responses((status = 200, description = "The right holders", body = UnitOwners)))]
+fn show_owners(call: Call, path: PathParams<UnitPath>, body: Body<LookupPurposeBody>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::LookAtOwners)?;
+        let details = units::read_owners(ctx, &access, &path.unit, &body.read()?.purpose)?;
+        let owners = details.owners.into_iter().map(|owner| UnitOwner {
+            name: owner.name,
+            kind: owner.kind,
+            guardian: owner.guardian,
+            last_four: owner.last_four,
+            phones: owner.phones.iter().map(|phone| phone.to_string()).collect(),
+            phone_changed_at: owner.phone_changed_at.map(to_rfc3339),
+        });
+        let owners = owners.collect();
+        reply::json(200, &UnitOwners { unit: details.unit.into(), owners, representative: details.representative })
+    })
+}
+
+/// The correction of a unit. Fields that are omitted stay as they are.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct UnitCorrection {
+    /// The reason for the correction, and the document that supports it. It is stored with the new version of the roll.
+    #[schema(min_length = 1, max_length = 1000, example = "不动产权证书上是 89.56 平方米")]
+    reason: String,
+    /// Whether to remove the unit from the roll.
+    #[serde(default)]
+    #[schema(default = false)]
+    leave_out: bool,
+    /// The unit's use: `residential`, `shop`, `parking` or `storage`.
+    #[serde(default, rename = "use")]
+    #[schema(value_type = Option<String>)]
+    purpose: Option<UnitUse>,
+    /// The area in 0.01 m².
+    #[schema(minimum = 1, maximum = 10000000)]
+    area_centi_m2: Option<u64>,
+    /// The source of the area: `register`, `survey` or `contract`.
+    #[schema(value_type = Option<String>)]
+    area_basis: Option<AreaBasis>,
+    /// The new, complete list of the unit's right holders.
+    #[schema(max_items = 50)]
+    owners: Option<Vec<OwnerCorrection>>,
+}
+
+impl UnitCorrection {
+    /// The new data, or `None` if the unit is left out; and the reason.
+    fn into_parts(self) -> (Option<Correction>, String) {
+        let Self { reason, leave_out, purpose, area_centi_m2: area, area_basis, owners } = self;
+        let to_owner = |OwnerCorrection { name, id_number, phone, replaces_phones }| CorrectedOwner {
+            name,
+            id_number,
+            phone,
+            replaces_phones,
+        };
+        let owners = owners.map(|owners| owners.into_iter().map(to_owner).collect());
+        ((!leave_out).then_some(Correction { purpose, area, area_basis, owners }), reason)
+    }
+}
+
+/// A right holder of a corrected unit.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct OwnerCorrection {
+    #[schema(value_type = String, min_length = 1, max_length = 60)]
+    name: Zeroizing<String>,
+    /// The ID number as written on the document. If omitted, the right holder with this name keeps their ID number. Only a keyed
+    /// digest and the last four characters are stored.
+    #[schema(value_type = Option<String>, max_length = 40)]
+    id_number: Option<Zeroizing<String>>,
+    /// The phone number. If it is omitted, the known phone numbers are kept. If it is empty, the mobile ones are removed.
+    #[schema(value_type = Option<String>, max_length = 30)]
+    phone: Option<Zeroizing<String>>,
+    /// Set to true if `phone` takes the place of the known mobile numbers. Otherwise they are kept behind it.
+    #[serde(default)]
+    replaces_phones: bool,
+}
+
+/// Correct a unit of the roll without uploading a file.
+///
+/// Creates a new roll version. Polls whose meeting is already announced keep their roll; other polls get the correction when they
+/// are announced. A changed phone number is logged, told to the old number, and ends that owner's passes. Only the chair
+/// and members may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/units/{unit}/correct",
+    tag = "units", operation_id = "correct", params(UnitPath), request_body = UnitCorrection,
+    responses((status = 200, description = "The newest version of the roll", body = RollVersion)))]
+fn correct_unit(call: Call, path: PathParams<UnitPath>, body: Body<UnitCorrection>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let (correction, reason) = body.read()?.into_parts();
+        let version = correct(ctx, &access, &path.unit, correction.as_ref(), &reason)?;
+        reply::json(200, &RollVersion::from_row(&version)?)
+    })
+}
+
+/// Preview what the correction of a unit would do to the owners.
+///
+/// It changes nothing. Only the chair and members may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/roll/units/{unit}/preview",
+    tag = "units", operation_id = "effects", params(UnitPath), request_body = UnitCorrection,
+    responses((status = 200, description = "The effects", body = RollEffects)))]
+fn preview_correction(call: Call, path: PathParams<UnitPath>, body: Body<UnitCorrection>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let (correction, reason) = body.read()?.into_parts();
+        reply::json(200, &RollEffects::from(predict_correction(ctx, &access, &path.unit, correction.as_ref(), &reason)?))
+    })
+}

@@ -1,0 +1,130 @@
+//! JSON types shared by the roll routes.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::to_rfc3339;
+use yepiao_api::views::rolls::serde_name;
+use yepiao_assembly::roll_import::{Action, Column, Field, Layout, RowPosition};
+use yepiao_enums::inline_schemas;
+use yepiao_flows::owners::rolls::effects::Effects;
+use yepiao_flows::owners::rolls::import::RecordedDecision;
+
+/// What a change of the roll would do to the owners.
+#[derive(Serialize, ToSchema)]
+pub(super) struct RollEffects {
+    /// How many answers in running surveys and signed votes would stop counting, because their signer loses the flat.
+    lapsing_lines: u64,
+    /// How many right holders' numbers for SMS would be given, changed or removed.
+    changed_phones: usize,
+}
+
+impl From<Effects> for RollEffects {
+    fn from(effects: Effects) -> Self {
+        Self { lapsing_lines: effects.lapsing_lines, changed_phones: effects.changed_phones }
+    }
+}
+
+/// What a decision does with a row.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum ActionKind {
+    Fix,
+    LeaveOut,
+    Confirm,
+}
+inline_schemas!(ActionKind);
+
+/// The position of a row in a file.
+#[derive(Clone, Copy, Serialize, ToSchema)]
+#[schema(as = At)]
+pub(super) struct RowLocation {
+    /// The zero-based index of the table in the file. Tables that contain no roll are not counted.
+    table: usize,
+    /// The line number as shown in the spreadsheet program, starting at 1.
+    line: u32,
+}
+
+impl From<RowPosition> for RowLocation {
+    fn from(at: RowPosition) -> Self {
+        Self { table: at.table, line: at.line }
+    }
+}
+
+/// A worksheet that contains a roll.
+#[derive(Serialize, ToSchema)]
+pub(super) struct Sheet {
+    /// The sheet's name; empty for text files.
+    name: String,
+    /// The line with the column headings.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    heading_line: Option<u32>,
+    columns: Vec<SheetColumn>,
+}
+
+/// A column and the field that it maps to.
+#[derive(Serialize, ToSchema)]
+struct SheetColumn {
+    /// The column's letters in the spreadsheet program: `A`, `AB`.
+    letter: String,
+    heading: String,
+    /// The field that the column maps to: `building`, `room`, `area`, `name`, …, `ignored`. Missing if it was not recognised.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    field: Option<&'static str>,
+}
+
+impl From<Layout> for Sheet {
+    fn from(layout: Layout) -> Self {
+        let column =
+            |column: Column| SheetColumn { letter: column.letter, heading: column.heading, field: column.field.map(Field::key) };
+        let columns = layout.columns.into_iter().map(column).collect();
+        Self { name: layout.sheet, heading_line: layout.heading_line, columns }
+    }
+}
+
+/// Maps a column's heading or letter to a field name.
+pub(super) type ColumnMapping = BTreeMap<String, String>;
+
+/// A decision about a row.
+#[derive(Serialize, ToSchema)]
+#[schema(as = DecisionTaken)]
+pub(super) struct DecisionView {
+    /// The decision's id, which is needed to undo it.
+    id: String,
+    pub(super) action: ActionKind,
+    /// The corrected column, for the action `fix`. The new text is not returned.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) column: Option<&'static str>,
+    /// For `confirm`: the problem that was dismissed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) code: Option<String>,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    reason: String,
+    /// The account that made the decision.
+    by: String,
+    #[schema(format = DateTime)]
+    at: String,
+}
+
+impl From<&RecordedDecision> for DecisionView {
+    fn from(recorded: &RecordedDecision) -> Self {
+        let (action, column, code) = match &recorded.decision.action {
+            Action::Fix { column, .. } => (ActionKind::Fix, Some(column.key()), None),
+            Action::LeaveOut => (ActionKind::LeaveOut, None, None),
+            Action::Confirm { code } => (ActionKind::Confirm, None, Some(serde_name(code))),
+        };
+        let (id, reason, by) = (recorded.id.clone(), recorded.reason.clone(), recorded.by.clone());
+        Self { id, action, column, code, reason, by, at: to_rfc3339(recorded.at) }
+    }
+}
+
+/// The reason for viewing personal data.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = LookPurpose)]
+pub(super) struct LookupPurposeBody {
+    /// Why the data is needed: `call`, `slips`, `meeting`, `complaint` or `identity`.
+    #[schema(example = "call")]
+    pub(super) purpose: String,
+}

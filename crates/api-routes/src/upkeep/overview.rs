@@ -1,0 +1,361 @@
+//! The overview of an office's estates.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::render::workbook::Cell;
+use yepiao_api::views::PeopleAndArea;
+use yepiao_api::views::polls::BilingualText;
+use yepiao_api::views::tasks::EstateTask;
+use yepiao_api::{Call, OfficePath, PathParams, PendingAnswer, QueryParams, Router, add_routes};
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::search::Search;
+use yepiao_election::language::Text;
+use yepiao_flows::accounts::{access, offices};
+use yepiao_flows::upkeep::overview::{self, ChairState, Deadline, DeadlineKind, EstateOverview, PollOverview};
+use yepiao_flows::upkeep::tasks::label_duty;
+use yepiao_flows::voting::casting::turnout::Turnout;
+use yepiao_store::TextEnum as _;
+
+use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_impersonal_list};
+
+/// The summary includes `figures` by default only up to this number of estates, because it must load every estate.
+const MAX_ESTATES_FOR_DEFAULT_FIGURES: i64 = 200;
+
+/// The status of one estate in an office's overview.
+#[derive(Serialize, ToSchema)]
+struct OverviewRow {
+    /// The community's id.
+    community: String,
+    name: String,
+    /// The name of the estate's street office.
+    street: String,
+    /// The number of owners on the newest roll. Missing if there is no roll.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    owners: Option<u64>,
+    has_chair: bool,
+    /// The account of the chair who was appointed last. `POST …/staff/{account}/contact` gives the phone, and logs the look.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    chair: Option<String>,
+    /// Whether a chair has a valid invitation but has not joined yet. False if the estate has a chair.
+    chair_invited: bool,
+    /// Whether there is a submitted petition that the supervisors have not marked as handled.
+    has_petition: bool,
+    /// Whether a change of the committee waits for a supervisor to confirm it. Missing if not.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    has_term_proposal: bool,
+    /// The poll that is open for voting, or else the newest active poll. A poll is active until it is filed or cancelled.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    poll: Option<OverviewPoll>,
+    /// The other active polls: open polls first, then newest first.
+    other_polls: Vec<OverviewPoll>,
+    /// The number of active polls.
+    polls: usize,
+    /// The number of unanswered objections in the active polls.
+    objections: i64,
+    /// The id of the oldest active poll that has an unanswered objection.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    objected_poll: Option<String>,
+    /// The next deadline that is not overdue.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    next: Option<OverviewDate>,
+    /// The overdue deadlines, earliest first.
+    overdue: Vec<OverviewDate>,
+    /// The last day of the committee's term. Missing if no committee is recorded.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    term_ends_on: Option<String>,
+    /// The estate's tasks, most urgent first: its legal duties, what keeps a poll from opening or from its result, objections,
+    /// issues, and a missing chair or roll. `GET /api/v1/communities/{community}/tasks` has all of them.
+    tasks: Vec<EstateTask>,
+}
+
+/// A poll in the overview.
+#[derive(Serialize, ToSchema)]
+struct OverviewPoll {
+    id: String,
+    title: String,
+    state: Phase,
+    /// How many of its `stages` it has reached, as in the estate's tasks.
+    stage: usize,
+    stages: usize,
+    /// Whether the count has left every question undecided.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    decided_nothing: bool,
+    /// The number and floor area of the owners who have voted. Missing until voting starts.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    took_part: Option<PeopleAndArea>,
+    /// The number and floor area of the owners who may vote. Missing until voting starts.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    entitled: Option<PeopleAndArea>,
+}
+
+/// A deadline, or the date of a scheduled event.
+#[derive(Serialize, ToSchema)]
+struct OverviewDate {
+    /// One of the `duty` values of `GET /api/v1/work`, or `voting_begins`, `voting_ends`, `publication_ends` or `term_proposal`.
+    /// `publication_ends` is the earliest possible date: the period ends later if its notice was posted late.
+    kind: &'static str,
+    words: BilingualText,
+    #[schema(format = Date)]
+    day: String,
+    /// The id of the related poll. It can differ from the row's `poll`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    poll: Option<String>,
+}
+
+/// Query parameters of the summary.
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+struct SummaryQuery {
+    /// Whether to compute `figures` even if the office has more than 200 estates.
+    #[serde(default)]
+    #[param(required = false)]
+    complete: bool,
+}
+
+/// Statistics of an office's estates.
+#[derive(Serialize, ToSchema)]
+struct OverviewSummary {
+    estates: i64,
+    /// Missing for more than 200 estates, unless `complete=true` was sent.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    figures: Option<OverviewFigures>,
+}
+
+/// Totals for all estates of an office.
+#[derive(Serialize, ToSchema)]
+struct OverviewFigures {
+    owners: u64,
+    /// The number of polls that are neither filed nor cancelled.
+    polls: usize,
+    /// The number of estates that the overview lists for `state=attention`. The fields `overdue`, `waiting` and `voting` count
+    /// the other states in the same way.
+    attention: usize,
+    overdue: usize,
+    waiting: usize,
+    voting: usize,
+}
+
+const fn phase_label(phase: Phase) -> Text {
+    match phase {
+        Phase::Draft => ["准备中", "in preparation"],
+        Phase::RollPublished => ["名册公示", "roll published"],
+        Phase::Nominating => ["候选人报名", "nominations"],
+        Phase::CandidatesPublished => ["候选人公示", "candidates published"],
+        Phase::Announced => ["会议公告", "meeting announced"],
+        Phase::Open => ["投票中", "voting"],
+        Phase::Closed => ["已截止", "voting ended"],
+        Phase::Counted => ["已计票", "counted"],
+        Phase::Published => ["结果公示", "result published"],
+        Phase::Final => ["已生效", "final"],
+        Phase::Filed => ["已备案", "filed"],
+        Phase::Cancelled => ["已取消", "cancelled"],
+    }
+}
+
+/// Returns the API value and the display label of a deadline kind.
+fn describe_deadline_kind(kind: DeadlineKind) -> (&'static str, Text) {
+    match kind {
+        DeadlineKind::Duty(duty) => (duty.as_str(), label_duty(duty)),
+        DeadlineKind::VotingBegins => ("voting_begins", ["开始投票", "voting begins"]),
+        DeadlineKind::VotingEnds => ("voting_ends", ["投票截止", "voting ends"]),
+        DeadlineKind::PublicationEnds => ("publication_ends", ["最早期满", "earliest end"]),
+        DeadlineKind::TermProposal => ("term_proposal", ["确认业委会的变动", "confirm a change of the committee"]),
+    }
+}
+
+impl From<&Deadline> for OverviewDate {
+    fn from(deadline: &Deadline) -> Self {
+        let (kind, words) = describe_deadline_kind(deadline.kind);
+        Self { kind, words: words.into(), day: deadline.day.to_string(), poll: deadline.poll.clone() }
+    }
+}
+
+impl From<PollOverview> for OverviewPoll {
+    fn from(PollOverview { id, title, phase, stages: (stage, stages), has_decided_nothing, turnout }: PollOverview) -> Self {
+        let (took_part, entitled) = turnout.map(|turnout| (turnout.took_part.into(), turnout.entitled.into())).unzip();
+        Self { id, title, state: phase, stage, stages, decided_nothing: has_decided_nothing, took_part, entitled }
+    }
+}
+
+impl From<EstateOverview> for OverviewRow {
+    fn from(row: EstateOverview) -> Self {
+        let overdue = row.overdue_deadlines().map(OverviewDate::from).collect();
+        Self {
+            has_petition: row.has_unhandled_petition(),
+            has_term_proposal: row.has_term_proposal(),
+            next: row.next_deadline().map(OverviewDate::from),
+            overdue,
+            polls: row.count_polls(),
+            community: row.id,
+            name: row.name,
+            street: row.street,
+            owners: row.owners,
+            has_chair: row.chair == ChairState::Joined,
+            chair: row.chair_account,
+            chair_invited: row.chair == ChairState::Invited,
+            poll: row.poll.map(OverviewPoll::from),
+            other_polls: row.other_polls.into_iter().map(OverviewPoll::from).collect(),
+            objections: row.objection_count,
+            objected_poll: row.poll_with_objections,
+            term_ends_on: row.term_ends_on.map(|day| day.to_string()),
+            tasks: row.tasks.into_iter().map(|task| EstateTask::new(task, row.today)).collect(),
+        }
+    }
+}
+
+/// The sort key for urgency. The order is: overdue, waiting for the office, needing attention, voting, with an active poll, the
+/// rest. Within each group, the earliest deadline comes first.
+fn urgency_sort_key(row: &EstateOverview) -> String {
+    let ranks = [row.is_overdue(), row.needs_office_action(), row.needs_attention(), row.is_voting(), row.poll.is_some(), true];
+    let rank = ranks.iter().position(|applies| *applies).unwrap_or_default();
+    format!("{rank} {}", row.deadlines.first().map_or_else(|| "none".to_owned(), |deadline| deadline.day.to_string()))
+}
+
+fn count_cell(count: impl TryInto<i64>) -> Cell {
+    Cell::from_option(count.try_into().ok(), Cell::Number)
+}
+
+fn turnout_cell(row: &EstateOverview, to_cell: fn(Turnout) -> Cell) -> Cell {
+    Cell::from_option(row.poll.as_ref().and_then(|poll| poll.turnout), to_cell)
+}
+
+fn day_cell(deadline: Option<&Deadline>) -> Cell {
+    Cell::from_option(deadline, |deadline| Cell::Text(deadline.day.to_string()))
+}
+
+fn kind_cell(deadline: Option<&Deadline>) -> Cell {
+    Cell::from_option(deadline, |deadline| Cell::Label(describe_deadline_kind(deadline.kind).1))
+}
+
+/// The cells for what is overdue longest, and its day. An estate can be late with a task that is no deadline.
+fn describe_overdue(row: &EstateOverview) -> (Cell, Cell) {
+    let deadline = row.overdue_deadlines().next();
+    match row.overdue_tasks().filter_map(|task| task.due).min().filter(|_| deadline.is_none()) {
+        Some(day) => {
+            (Cell::Label(["表决的公告、准备或异议", "a vote’s notice, preparations or objections"]), Cell::Text(day.to_string()))
+        }
+        None => (kind_cell(deadline), day_cell(deadline)),
+    }
+}
+
+fn office_action_cell(row: &EstateOverview) -> Cell {
+    match (row.has_unhandled_petition(), row.chair) {
+        (true, _) => Cell::Label(["联名已递交", "petition handed in"]),
+        (false, ChairState::Missing) => Cell::Label(["还没有负责人", "no chair yet"]),
+        (false, _) if row.has_unanswered_filing => Cell::Label(["备案已递交", "filing handed in"]),
+        (false, _) => Cell::Empty,
+    }
+}
+
+const fn missing_setup_cell(row: &EstateOverview) -> Cell {
+    match (row.chair, row.owners) {
+        (ChairState::Invited, _) => Cell::Label(["负责人还没加入", "chair has not joined"]),
+        (ChairState::Joined, None) => Cell::Label(["还没有名册", "no roll yet"]),
+        _ => Cell::Empty,
+    }
+}
+
+impl ListRow for EstateOverview {
+    const NAME: &'static str = "overview";
+    const TITLE: Text = ["各小区", "Estates"];
+    const STATES: &'static [(&'static str, Text)] = &[
+        ("attention", ["要关注", "Need attention"]),
+        ("overdue", ["有逾期事项", "Overdue"]),
+        ("waiting", ["等街道处理", "Waiting for the office"]),
+        ("voting", ["投票中", "Voting"]),
+    ];
+    const ORDERS: &'static [Order<Self>] = &[Order::Natural("oldest"), Order::Asc("urgency", urgency_sort_key)];
+    const COLUMNS: &'static [Column<Self>] = &[
+        Column(["街道", "Street office"], |row| Cell::text(&row.street)),
+        Column(["小区", "Estate"], |row| Cell::text(&row.name)),
+        Column(["业主", "Owners"], |row| Cell::from_option(row.owners, count_cell)),
+        Column(["事项", "Vote"], |row| Cell::from_option(row.poll.as_ref(), |poll| Cell::text(&poll.title))),
+        Column(["进行到", "Stage"], |row| Cell::from_option(row.poll.as_ref(), |poll| Cell::Label(phase_label(poll.phase)))),
+        Column(["参与人数", "People who voted"], |row| turnout_cell(row, |turnout| count_cell(turnout.took_part.people))),
+        Column(["总人数", "All people"], |row| turnout_cell(row, |turnout| count_cell(turnout.entitled.people))),
+        Column(["参与面积（㎡）", "Area that voted (m²)"], |row| {
+            turnout_cell(row, |turnout| Cell::Area(turnout.took_part.area))
+        }),
+        Column(["总面积（㎡）", "All area (m²)"], |row| turnout_cell(row, |turnout| Cell::Area(turnout.entitled.area))),
+        Column(["最近的期限", "Next date"], |row| day_cell(row.next_deadline())),
+        Column(["到期的事", "What is next"], |row| kind_cell(row.next_deadline())),
+        Column(["逾期件数", "Overdue"], |row| count_cell(row.count_overdue())),
+        Column(["最早逾期的事", "Longest overdue"], |row| describe_overdue(row).0),
+        Column(["原定期限", "Was due on"], |row| describe_overdue(row).1),
+        Column(["等街道处理", "Waiting for the office"], office_action_cell),
+        Column(["等小区处理", "Waiting for the estate"], missing_setup_cell),
+        Column(["待答复的异议", "Unanswered objections"], |row| Cell::Number(row.objection_count)),
+        Column(["业委会任期到", "Term ends"], |row| Cell::from_option(row.term_ends_on, |day| Cell::Text(day.to_string()))),
+    ];
+
+    fn key(&self) -> Vec<String> {
+        vec![self.id.clone()]
+    }
+
+    fn is_in_state(&self, state: &str) -> bool {
+        match state {
+            "overdue" => self.is_overdue(),
+            "waiting" => self.needs_office_action(),
+            "voting" => self.is_voting(),
+            _ => self.needs_attention(),
+        }
+    }
+
+    /// Always true, because the database query has already applied the search.
+    fn matches(&self, _: &Search) -> bool {
+        true
+    }
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, list_overview, show_summary);
+}
+
+/// List the status of each estate of an office.
+///
+/// Only staff of the office or of its district may do this. `q` searches the estate's name and address. The time for a default
+/// page does not depend on the number of estates. Filtering by state, sorting in another order or requesting a count loads all
+/// estates, and is slower.
+#[utoipa::path(get, path = "/api/v1/offices/{office}/overview",
+    tag = "offices", params(OfficePath, ListQuery<EstateOverview>),
+    responses((status = 200, description = "A page of estates", body = inline(ListPage<OverviewRow>))))]
+fn list_overview(call: Call, path: PathParams<OfficePath>, query: QueryParams<ListQuery<EstateOverview>>) -> PendingAnswer {
+    send_impersonal_list(call, query.into_inner(), OverviewRow::from, move |ctx, caller, reader| {
+        let access = access::authorize_office(ctx, caller, &path.office)?;
+        access.require_staff()?;
+        reader.read_rows(ctx, |ctx, [after], limit| Ok(overview::page(ctx, &access, reader.search_text(), &after, limit)?))
+    })
+}
+
+/// Get statistics of an office's estates.
+///
+/// Only staff of the office or of its district may do this.
+#[utoipa::path(get, path = "/api/v1/offices/{office}/summary",
+    tag = "offices", params(OfficePath, SummaryQuery),
+    responses((status = 200, description = "The statistics", body = OverviewSummary)))]
+fn show_summary(call: Call, path: PathParams<OfficePath>, query: QueryParams<SummaryQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize_office(ctx, caller, &path.office)?;
+        access.require_staff()?;
+        let estates = offices::count_estates(ctx, &access)?;
+        let includes_figures = query.complete || estates <= MAX_ESTATES_FOR_DEFAULT_FIGURES;
+        let rows = includes_figures.then(|| overview::page(ctx, &access, None, "", i64::MAX)).transpose()?;
+        reply::json(200, &OverviewSummary { estates, figures: rows.as_deref().map(compute_figures) })
+    })
+}
+
+fn compute_figures(rows: &[EstateOverview]) -> OverviewFigures {
+    let count = |applies: fn(&EstateOverview) -> bool| rows.iter().filter(|row| applies(row)).count();
+    OverviewFigures {
+        owners: rows.iter().filter_map(|row| row.owners).sum(),
+        polls: rows.iter().map(EstateOverview::count_polls).sum(),
+        attention: count(EstateOverview::needs_attention),
+        overdue: count(EstateOverview::is_overdue),
+        waiting: count(EstateOverview::needs_office_action),
+        voting: count(EstateOverview::is_voting),
+    }
+}

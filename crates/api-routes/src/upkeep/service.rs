@@ -1,0 +1,77 @@
+//! Information about the service itself. Pages show it, so that nobody mistakes a demo for a real vote.
+
+use actix_web::HttpResponse;
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_api::{Answer, Call, Router, add_routes, to_rfc3339};
+use yepiao_assembly::message::set::Decision;
+use yepiao_flows::owners::messages::{Coverage, Topic};
+use yepiao_flows::owners::phone_changes::notices;
+
+/// Information about the service.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Service)]
+struct ServiceInfo {
+    /// Whether this is the demo: one process generated all keys and credentials, and nothing is secret.
+    demo: bool,
+    /// Whether anybody can set the service's clock.
+    test_clock: bool,
+    /// The current time on the service's clock.
+    #[schema(format = DateTime)]
+    now: String,
+    /// The single-file pages that work offline. `yepiao pages` prints the same list.
+    offline_pages: Vec<OfflinePage>,
+    sms: SmsInfo,
+}
+
+/// How the service sends SMS.
+#[derive(Serialize, ToSchema)]
+#[allow(clippy::struct_excessive_bools, reason = "independent facts, as the pages ask for them")]
+struct SmsInfo {
+    /// The sender's name, shown in 【】 at the start of each message.
+    signature: String,
+    /// Whether the provider sends only one-time codes: no slips, reminders, confirmations of a ballot or decisions.
+    codes_only: bool,
+    /// Whether the message with a slip's serial number includes a link to the page for entering it.
+    slip_has_link: bool,
+    /// How many old numbers of an estate are told in a day that imports, or corrections, have replaced them. 0 if the provider or
+    /// the registered templates cannot carry that notice.
+    phone_change_notices: i64,
+    /// Whether owners are told of the decision on a claim, a nomination or an objection to a poll.
+    tells_decisions: bool,
+    /// Whether owners are told of a reply to an issue or a request.
+    tells_replies: bool,
+}
+
+/// A page that can be saved as a local file and used offline.
+#[derive(Serialize, ToSchema)]
+struct OfflinePage {
+    /// The file's name, which is also its path in the service.
+    name: String,
+    /// SHA-256 of the file, hexadecimal.
+    sha256: String,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, show_service);
+}
+
+/// Get the service's current time, and whether the service is used for real votes.
+#[utoipa::path(get, path = "/api/v1/public/service",
+    tag = "public", operation_id = "shown", security(()), responses((status = 200, description = "Information about the service", body = ServiceInfo)))]
+async fn show_service(call: Call) -> Answer {
+    let service = call.service();
+    let (demo, test_clock) = (service.clock().is_demo(), service.clock().is_movable());
+    let pages = service.pages().offline_digests();
+    let offline_pages = pages.map(|(name, digest)| OfflinePage { name: name.into(), sha256: digest.to_string() }).collect();
+    let sender = service.sms();
+    let sms = SmsInfo {
+        signature: sender.signature().to_owned(),
+        codes_only: sender.coverage() == Coverage::CodesOnly,
+        slip_has_link: sender.slip_has_link(),
+        phone_change_notices: notices::daily_quota(sender.coverage()),
+        tells_decisions: sender.coverage().includes(Topic::Decision(Decision::ClaimConfirmed)),
+        tells_replies: sender.coverage().includes(Topic::Decision(Decision::IssueAnswered)),
+    };
+    Ok(HttpResponse::Ok().json(ServiceInfo { demo, test_clock, now: to_rfc3339(service.now()), offline_pages, sms }))
+}

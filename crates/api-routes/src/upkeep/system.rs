@@ -1,0 +1,121 @@
+//! The state of the service as a whole, for operators.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::background::checks::{self, Finding, Level, Report, Topic};
+use yepiao_api::http::reply;
+use yepiao_api::views::polls::BilingualText;
+use yepiao_api::{Answer, Body, Call, Code, QueryParams, Router, SmsFault, add_routes, to_rfc3339};
+use yepiao_flows::accounts::access;
+use yepiao_flows::base::fields;
+use yepiao_flows::upkeep::system;
+use zeroize::Zeroizing;
+
+/// The result of the checks that `yepiao doctor --online` makes.
+#[derive(Serialize, ToSchema)]
+struct SystemReport {
+    #[schema(format = DateTime)]
+    checked_at: String,
+    findings: Vec<SystemFinding>,
+    /// The program's version, followed by its commit in parentheses if that is known.
+    version: String,
+}
+
+/// The result of one check.
+#[derive(Serialize, ToSchema)]
+struct SystemFinding {
+    /// The topic of the check. More topics may be added later.
+    topic: Topic,
+    /// The severity. `note` means that there is no problem yet, or that the check could not be run.
+    level: Level,
+    subject: BilingualText,
+    state: BilingualText,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    advice: Option<BilingualText>,
+}
+
+impl From<Finding> for SystemFinding {
+    fn from(Finding { topic, level, subject, state, advice }: Finding) -> Self {
+        // The page shows the advice on its own line, so remove the punctuation that joins the state to the advice.
+        let state = state.map(|text| text.trim_end_matches([' ', ';', '；', ':', '：']).to_owned());
+        let advice = Some(advice).filter(|[zh, _]| !zh.is_empty()).map(BilingualText::from);
+        Self { topic, level, subject: subject.into(), state: state.into(), advice }
+    }
+}
+
+/// Query parameters of the checks.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+struct ChecksQuery {
+    /// Whether to run the checks again now. Otherwise the result can be up to five minutes old.
+    fresh: Option<bool>,
+}
+
+/// The recipient of a test message.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct TestMessageInput {
+    /// A mobile number. It is not stored.
+    #[schema(value_type = String, max_length = 40)]
+    phone: Zeroizing<String>,
+}
+
+/// The result of sending a test message. Exactly one of `code` and `failure` is present.
+#[derive(Serialize, ToSchema)]
+struct TestMessageResult {
+    /// The code that the phone should receive. It is only a test and grants no access.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    code: Option<String>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    failure: Option<BilingualText>,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, show_checks, send_test_message);
+}
+
+/// Check certificate, disks, clock, backups, messages and database.
+///
+/// This can take a few seconds, because the service connects to its public address and to the SMS provider. Only operators may do
+/// this.
+#[utoipa::path(get, path = "/api/v1/system/checks",
+    tag = "system", params(ChecksQuery), responses((status = 200, description = "The results of the checks", body = SystemReport)))]
+async fn show_checks(call: Call, query: QueryParams<ChecksQuery>) -> Answer {
+    call.query_signed_in_value(|_, caller| Ok(access::require_operator(caller)?)).await?;
+    let (service, must_be_new) = (call.shared_service(), query.fresh == Some(true));
+    let Report { checked_at, findings } = call.wait_for(move || checks::report(&service, must_be_new)).await?;
+    let findings = findings.into_iter().map(SystemFinding::from).collect();
+    let version = call.service().version().to_owned();
+    call.to_response(reply::json(200, &SystemReport { checked_at: to_rfc3339(checked_at), findings, version }))
+}
+
+/// Send a test message to a phone.
+///
+/// The message is sent immediately, with the template for voting codes. After five messages, one more is allowed every twelve
+/// minutes. Only operators may do this.
+#[utoipa::path(post, path = "/api/v1/system/test-messages",
+    tag = "system", request_body = TestMessageInput,
+    responses((status = 200, description = "The code, or why nothing was sent", body = TestMessageResult)))]
+async fn send_test_message(call: Call, body: Body<TestMessageInput>) -> Answer {
+    call.query_signed_in_value(|_, caller| Ok(access::require_operator(caller)?)).await?;
+    if let Some(stored_reply) = call.find_stored_reply(body.raw_bytes()).await? {
+        return Ok(reply::send(stored_reply));
+    }
+    let input = body.read().map_err(|failure| call.problem(failure))?;
+    let phone = Zeroizing::new(fields::phone(&input.phone).map_err(|refusal| call.problem(refusal.into()))?);
+    if !call.service().limits().allow_test_message() {
+        return Err(call.problem(Code::TooMany.into()));
+    }
+    // Write the audit entry first, so that no message is sent without being logged.
+    call.write_signed_in_value(|ctx, caller| Ok(system::record_test_message(ctx, caller)?)).await?;
+    let (service, spent_at) = (call.shared_service(), call.service().now());
+    let result = match call.wait_for(move || service.send_test_sms(&phone)).await? {
+        Ok(code) => TestMessageResult { code: Some(code), failure: None },
+        Err(SmsFault(words)) => {
+            call.write_signed_in_value(move |ctx, _| Ok(system::refund_test_message(ctx, spent_at)?)).await?;
+            TestMessageResult { code: None, failure: Some(words.into()) }
+        }
+    };
+    call.write_signed_in(body.raw_bytes(), move |_, _| reply::json(200, &result)).await
+}

@@ -1,0 +1,232 @@
+//! What waits for the caller in all communities and polls, as counts.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::{problem, reply};
+use yepiao_api::views::law::Citation;
+use yepiao_api::views::plan::PlanStage;
+use yepiao_api::views::polls::BilingualText;
+use yepiao_api::{Call, Page, PageQuery, PendingAnswer, QueryParams, Router, add_routes, to_rfc3339};
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::duties::Duty;
+use yepiao_assembly::term::Office;
+use yepiao_flows::accounts::communities::{self, CommunitySearch};
+use yepiao_flows::accounts::roles::Role;
+use yepiao_flows::governance::duties;
+use yepiao_flows::upkeep::tasks::backlogs::{self, Backlog, BacklogKind, EstateBacklogs, PollBacklogs};
+use yepiao_flows::{Explanation, Refusal};
+
+/// The default page size. It is large, because older clients do not know that this list has pages.
+const DEFAULT_LIMIT: &str = "200";
+
+/// Query parameters that select the communities to list.
+// Unknown parameters are ignored for compatibility: earlier releases had no parameters here and ignored all of them.
+#[derive(Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct WorkQuery {
+    /// Search text for the community's name or address.
+    #[param(max_length = 100)]
+    q: Option<String>,
+    /// Only the community with this id, and its rehearsal.
+    #[param(max_length = 100)]
+    community: Option<String>,
+    /// The `next` value from the previous page. Omit it for the first page.
+    #[param(max_length = 4000)]
+    cursor: Option<String>,
+    /// Maximum number of communities on the page: 1 to 200, by default 200.
+    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
+    limit: Option<String>,
+}
+
+/// The pending tasks of the caller.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Work)]
+struct PendingWork {
+    /// A page of the communities in which the caller has a role, oldest first. Operators get all communities.
+    communities: Vec<CommunityWork>,
+    /// `cursor` for the next page; missing on the last page.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    next: Option<String>,
+}
+
+/// The caller's pending tasks in a community.
+#[derive(Serialize, ToSchema)]
+struct CommunityWork {
+    /// The community's id.
+    community: String,
+    name: String,
+    /// The preparatory group's deadline for holding the first assembly. Missing if the group's founding date is unknown.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    group_until: Option<String>,
+    /// The proposed schedule for an election. Present only before the first poll and before the preparatory group's deadline.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    plan: Vec<PlanStage>,
+    /// If this community is a rehearsal, the real community that it belongs to.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    rehearsal_of: Option<String>,
+    /// If this is a rehearsal, the time when it is deleted.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    rehearsal_until: Option<String>,
+    /// The caller's roles in the community. Empty if the caller is only an operator.
+    roles: Vec<Role>,
+    /// Whether the caller is on the staff of the community's street office or district. Missing if not.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    office_staff: bool,
+    /// Whether the caller is to read `chair` and `member` as 主任 and 委员 of a committee, and not as 组长 and 成员. Missing if not.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    has_committee: bool,
+    /// The caller's own office on the committee. Missing if they have no seat.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    seat: Option<Office>,
+    /// Tasks that do not belong to a poll.
+    tasks: Vec<Task>,
+    /// The open legal duties, earliest deadline first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    duties: Vec<OpenDuty>,
+    /// Polls that are not filed or cancelled, oldest first.
+    polls: Vec<PollWork>,
+}
+
+/// A legal duty with a deadline.
+#[derive(Serialize, ToSchema)]
+struct OpenDuty {
+    /// The kind of duty. More kinds may be added later.
+    duty: Duty,
+    /// The id of the related poll, term, event, meeting or petition. For a periodic duty, the last day of the period.
+    subject: String,
+    /// A display name for the subject, in Chinese: a title, a name or a period.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    about: Option<String>,
+    /// The deadline (inclusive).
+    #[schema(format = Date)]
+    due: String,
+    law: Citation,
+    /// Whether staff can mark the duty as done by hand. Other duties disappear automatically when the action is done in this
+    /// service.
+    takes_tick: bool,
+}
+
+impl From<duties::OpenDuty> for OpenDuty {
+    fn from(open_duty: duties::OpenDuty) -> Self {
+        let (due, law, takes_tick) = (open_duty.due.value.to_string(), Citation::new(&open_duty.due), open_duty.can_be_ticked());
+        Self { duty: open_duty.duty, subject: open_duty.subject, about: open_duty.about, due, law, takes_tick }
+    }
+}
+
+/// The caller's pending tasks in a poll.
+#[derive(Serialize, ToSchema)]
+struct PollWork {
+    /// The poll's id.
+    poll: String,
+    title: String,
+    /// The poll's state.
+    state: Phase,
+    /// Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    decided_nothing: bool,
+    /// When the current legal period or the nomination period ends.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    until: Option<String>,
+    /// The conditions that prevent the voting from starting on time. Listed only after the announcement.
+    opening_lacks: Vec<OpeningBlocker>,
+    tasks: Vec<Task>,
+}
+
+/// A condition that prevents the poll from being opened.
+#[derive(Serialize, ToSchema)]
+#[schema(as = OpeningLack)]
+struct OpeningBlocker {
+    /// The blocker's code, the same as in the poll's timeline.
+    code: &'static str,
+    words: BilingualText,
+}
+
+impl From<(Refusal, Option<Explanation>)> for OpeningBlocker {
+    fn from((refusal, explanation): (Refusal, Option<Explanation>)) -> Self {
+        let (code, messages) = problem::describe_refusal(refusal);
+        Self { code, words: explanation.map_or(messages, |explanation| explanation.messages).into() }
+    }
+}
+
+/// A pending task.
+#[derive(Serialize, ToSchema)]
+struct Task {
+    /// The kind of task. More kinds may be added later.
+    kind: BacklogKind,
+    /// The number of pending items.
+    count: i64,
+    /// When the oldest pending item was created.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    oldest: Option<String>,
+    /// For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering them. Missing for other kinds.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    due: Option<String>,
+}
+
+fn to_task_views(tasks: Vec<Backlog>) -> Vec<Task> {
+    let to_view = |task: Backlog| Task {
+        kind: task.kind,
+        count: task.count,
+        oldest: task.oldest_at.map(to_rfc3339),
+        due: task.due.map(to_rfc3339),
+    };
+    tasks.into_iter().map(to_view).collect()
+}
+
+impl From<PollBacklogs> for PollWork {
+    fn from(counted: PollBacklogs) -> Self {
+        let PollBacklogs { poll, until, opening_blockers: blockers, tasks, .. } = counted;
+        let (title, state, until) = (poll.title_with_extent(), poll.phase(), until.map(to_rfc3339));
+        let blockers = blockers.into_iter().map(OpeningBlocker::from).collect();
+        let decided_nothing = poll.has_decided_nothing();
+        Self { poll: poll.row.id, title, state, decided_nothing, until, opening_lacks: blockers, tasks: to_task_views(tasks) }
+    }
+}
+
+impl From<EstateBacklogs> for CommunityWork {
+    fn from(summary: EstateBacklogs) -> Self {
+        let EstateBacklogs { community, group_deadline, plan, roles, is_office_staff, titles, tasks, duties, polls } = summary;
+        Self {
+            community: community.id,
+            name: community.name,
+            group_until: group_deadline.map(|day| day.to_string()),
+            plan: plan.into_iter().map(PlanStage::from).collect(),
+            rehearsal_of: community.rehearsal_of,
+            rehearsal_until: community.wipe_at.map(to_rfc3339),
+            roles,
+            office_staff: is_office_staff,
+            has_committee: titles.has_committee,
+            seat: titles.seat,
+            tasks: to_task_views(tasks),
+            duties: duties.into_iter().map(OpenDuty::from).collect(),
+            polls: polls.into_iter().map(PollWork::from).collect(),
+        }
+    }
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, list_work);
+}
+
+/// List the caller's pending tasks in all communities and polls.
+///
+/// These are counts. `GET /api/v1/communities/{community}/tasks` has one estate's tasks with their words, dates and order.
+#[utoipa::path(get, path = "/api/v1/work",
+    tag = "me", operation_id = "list_work", params(WorkQuery),
+    responses((status = 200, description = "The tasks, grouped by community and poll", body = PendingWork)))]
+fn list_work(call: Call, query: QueryParams<WorkQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let page = PageQuery::new(query.cursor.clone(), Some(query.limit.as_deref().unwrap_or(DEFAULT_LIMIT).to_owned()));
+        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let search = CommunitySearch { words: query.q.as_deref(), community: query.community.as_deref(), office: None };
+        let rows = communities::page(ctx, caller, &search, &after, limit)?;
+        let (estates, next_cursor) = Page::new(rows, limit, |row| [row.id.clone()], |row| row).into_parts();
+        let communities = backlogs::list(ctx, caller, estates)?.into_iter().map(CommunityWork::from).collect();
+        reply::json(200, &PendingWork { communities, next: next_cursor })
+    })
+}

@@ -1,0 +1,101 @@
+//! The files of annexes 附件.
+
+use actix_web::web::{Bytes, Payload};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::download::send_annex;
+use yepiao_api::http::reply;
+use yepiao_api::state::uploads::Uploader;
+use yepiao_api::{Answer, Call, CommunityPath, PathParams, Router, add_routes};
+use yepiao_flows::Right;
+use yepiao_flows::accounts::access;
+use yepiao_flows::base::files;
+use yepiao_flows::governance::take_downs;
+use yepiao_flows::voting::annexes;
+use yepiao_store::base::file::StoredMediaType;
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, upload_annex, download_annex, download_public_annex);
+}
+
+/// Path parameters of a community's annex.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct AnnexPath {
+    /// The community's id.
+    community: String,
+    /// SHA-256 of the file.
+    sha256: String,
+}
+
+/// Path parameters of an announced annex.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct PublicAnnexPath {
+    /// The poll's id.
+    poll: String,
+    /// SHA-256 of the file, as in the poll.
+    sha256: String,
+}
+
+/// A stored file that polls can name as an annex.
+#[derive(Serialize, ToSchema)]
+struct AnnexFile {
+    /// SHA-256 of the stored file. For a picture it differs from that of the upload.
+    sha256: String,
+    /// The size of the stored file.
+    bytes: i64,
+    /// `image/jpeg` or `application/pdf`.
+    media: StoredMediaType,
+}
+
+/// Upload the file of an annex.
+///
+/// Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG without metadata. Any poll,
+/// list or board entry of the community can then name the file by `sha256` and `bytes`. A file that nothing names is deleted after 7 days.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/annexes",
+    tag = "polls", params(CommunityPath),
+    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The PDF or picture"),
+    responses((status = 201, description = "Stored", body = AnnexFile)))]
+async fn upload_annex(call: Call, path: PathParams<CommunityPath>, payload: Payload) -> Answer {
+    let community = path.community.clone();
+    call.query_signed_in_value(move |ctx, caller| Ok(access::authorize(ctx, caller, &community, Right::Prepare).map(drop)?))
+        .await?;
+    let upload = call.receive_upload(payload, files::Kind::Annex, Uploader::Staff).await?;
+    call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let file = annexes::upload(ctx, &access, &upload)?;
+        reply::json(201, &AnnexFile { sha256: file.digest, bytes: file.bytes, media: file.media })
+    })
+    .await
+}
+
+/// Download an annex as staff, also before the announcement.
+///
+/// A file that was taken down is not found.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/annexes/{sha256}",
+    tag = "polls", params(AnnexPath),
+    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")))))]
+async fn download_annex(call: Call, path: PathParams<AnnexPath>) -> Answer {
+    let pending = call.query_signed_in_value(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let (file, bytes) = annexes::open(ctx, access.community(), &path.sha256)?;
+        take_downs::files::check_not_withheld(ctx, &file)?;
+        Ok((file, bytes))
+    });
+    let (file, bytes) = pending.await?;
+    Ok(reply::file(file.media.as_str(), &format!("annex.{}", file.media.extension()), &bytes))
+}
+
+/// Open an annex of an announced poll.
+///
+/// Not found before the announcement. Once the poll's record is erased, the answer is `410`.
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/annexes/{sha256}",
+    tag = "public", security(()),
+    params(PublicAnnexPath, ("Range" = Option<String>, Header, description = "A single range of bytes")),
+    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+        headers(("ETag" = String))),
+        (status = 206, description = "The requested range", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")),
+        headers(("ETag" = String)))))]
+async fn download_public_annex(call: Call, path: PathParams<PublicAnnexPath>) -> Answer {
+    let (title, annex) = call.query_anonymous_value(move |ctx| Ok(annexes::find_public(ctx, &path.poll, &path.sha256)?)).await?;
+    send_annex(&call, &title, annex).await
+}

@@ -1,0 +1,234 @@
+//! Requests for a paper ballot or a new slip.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::render::workbook::Cell;
+use yepiao_api::{
+    Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams, Router, add_routes, to_rfc3339,
+};
+use yepiao_assembly::search::Search;
+use yepiao_election::language::Text;
+use yepiao_election::roll::UnitAddress;
+use yepiao_flows::Right;
+use yepiao_flows::accounts::access;
+use yepiao_flows::voting::casting::callbacks;
+use yepiao_flows::voting::casting::requests::{self, PendingRequest, RequestKind, Way};
+use yepiao_flows::voting::polls;
+use zeroize::Zeroizing;
+
+use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_list};
+
+/// Path parameters of a voter's request.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct VoterRequestPath {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// The request's id.
+    request: String,
+}
+
+/// A request for a paper ballot or a new slip, made by a voter who has the slip.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewSessionRequest {
+    #[schema(value_type = String, max_length = 64)]
+    session: Zeroizing<String>,
+    wants: RequestKind,
+}
+
+/// A request for a paper ballot or a new slip. It identifies the voter by address, which can be in any format.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewVoterRequest {
+    #[schema(max_length = 100, example = "3")]
+    building: String,
+    /// The stairwell (单元). Empty if the building has none.
+    #[serde(default)]
+    #[schema(max_length = 100, example = "2")]
+    stair: String,
+    #[schema(max_length = 100, example = "501")]
+    room: String,
+    wants: RequestKind,
+}
+
+/// A pending request.
+#[derive(Serialize, ToSchema)]
+struct VoterRequest {
+    id: String,
+    /// The voter's number.
+    number: i64,
+    building: String,
+    stair: String,
+    room: String,
+    /// Masked name.
+    name: String,
+    wants: RequestKind,
+    /// Whether the request was made with the voter's slip. If not, anybody could have typed the address, so ask the owner before
+    /// replacing the slip.
+    with_slip: bool,
+    #[schema(format = DateTime)]
+    since: String,
+    /// By when the owner was told that somebody would come or call.
+    #[schema(format = DateTime)]
+    due: String,
+    /// How the home wants to be helped. With `sms`, `post` and `proxy`, a phone number was left.
+    ways: Vec<Way>,
+}
+
+/// The phone numbers that were left with a request.
+#[derive(Serialize, ToSchema)]
+struct RequestCallbacks {
+    /// Oldest first.
+    callbacks: Vec<RequestCallback>,
+}
+
+/// A number to call back. Anybody can leave one, so check who answers.
+#[derive(Serialize, ToSchema)]
+struct RequestCallback {
+    way: Way,
+    #[schema(value_type = String)]
+    phone: Zeroizing<String>,
+}
+
+impl From<PendingRequest> for VoterRequest {
+    fn from(request: PendingRequest) -> Self {
+        let PendingRequest {
+            id,
+            number,
+            unit: UnitAddress { building, stair, room },
+            name,
+            kind: wants,
+            has_slip: with_slip,
+            requested_at: since,
+            due_at,
+            ways,
+        } = request;
+        Self {
+            id,
+            number,
+            building,
+            stair,
+            room,
+            name,
+            wants,
+            with_slip,
+            since: to_rfc3339(since),
+            due: to_rfc3339(due_at),
+            ways,
+        }
+    }
+}
+
+impl ListRow for PendingRequest {
+    const NAME: &'static str = "voter-requests";
+    const TITLE: Text = ["业主的申请", "Requests of owners"];
+    const STATES: &'static [(&'static str, Text)] =
+        &[("paper", ["纸质选票", "Paper ballot"]), ("slip", ["补领通知单", "New slip"])];
+    const ORDERS: &'static [Order<Self>] = &[Order::Natural("oldest"), Order::Desc("newest", |request| request.id.clone())];
+    const COLUMNS: &'static [Column<Self>] = &[
+        Column(["房号", "Room"], |request| Cell::Text(request.unit.to_string())),
+        Column(["业主", "Owner"], |request| Cell::text(&request.name)),
+        Column(["要什么", "Asks for"], Self::state_cell),
+        Column(["怎么申请的", "How"], |request| {
+            Cell::Label(match (request.ways.contains(&request.kind.into()), request.has_slip) {
+                (false, _) => ["人在外地，留了电话", "Away; left a phone number"],
+                (true, true) => ["凭通知单", "With the slip"],
+                (true, false) => ["只填了房号", "By address only"],
+            })
+        }),
+        Column(["申请时间", "Since"], |request| Cell::Time(request.requested_at)),
+    ];
+
+    fn key(&self) -> Vec<String> {
+        vec![self.id.clone()]
+    }
+
+    fn state(&self) -> &str {
+        self.kind.as_str()
+    }
+
+    fn matches(&self, search: &Search) -> bool {
+        search.is_unit(&self.unit) || search.is_name(&self.name)
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, request_with_slip, request_by_address, list_requests, show_callbacks, finish_request);
+}
+
+/// Ask for a paper ballot or a new slip, using the current slip.
+///
+/// Notifies the staff; nothing is voided. No second factor is needed. A repeated request creates no duplicate.
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions/request",
+    tag = "voting", security(()), params(PublicPollPath), request_body = NewSessionRequest,
+    responses((status = 204, description = "Recorded")))]
+async fn request_with_slip(call: Call, path: PathParams<PublicPollPath>, body: Body<NewSessionRequest>) -> Answer {
+    let NewSessionRequest { session, wants: kind } = body.read().map_err(|failure| call.problem(failure))?;
+    let casting_poll = call.casting_poll(&path.poll).await?;
+    call.write_anonymous_value(move |ctx| Ok(requests::create_with_slip(ctx, &casting_poll, &session, &kind.into())?)).await?;
+    Ok(reply::send(reply::no_content()))
+}
+
+/// Ask for a paper ballot or a new slip, by address.
+///
+/// Notifies the staff; nothing is voided. The response is the same for every address on the roll. A repeated request creates no
+/// duplicate. The rate limit is the same as for sign-in attempts.
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/voter-requests",
+    tag = "voting", security(()), params(PublicPollPath), request_body = NewVoterRequest,
+    responses((status = 204, description = "Recorded")))]
+async fn request_by_address(call: Call, path: PathParams<PublicPollPath>, body: Body<NewVoterRequest>) -> Answer {
+    call.check_attempt_limit()?;
+    let NewVoterRequest { building, stair, room, wants: kind } = body.read().map_err(|failure| call.problem(failure))?;
+    let unit = UnitAddress { building, stair, room };
+    call.write_anonymous_value(move |ctx| Ok(requests::create_by_address(ctx, &path.poll, &unit, &kind.into())?)).await?;
+    Ok(reply::send(reply::no_content()))
+}
+
+/// List the pending requests for paper ballots and new slips.
+///
+/// This list is for the staff who deliver slips. Canvassers see only the requests from their assigned buildings.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/voter-requests",
+    tag = "voting", params(PollPath, ListQuery<PendingRequest>),
+    responses((status = 200, description = "A page, oldest first", body = inline(ListPage<VoterRequest>))))]
+fn list_requests(call: Call, path: PathParams<PollPath>, query: QueryParams<ListQuery<PendingRequest>>) -> PendingAnswer {
+    send_list(call, query.into_inner(), VoterRequest::from, move |ctx, caller, list| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        list.read(ctx, access, |ctx, access, [after], limit| {
+            let remaining = requests::list(ctx, access, &poll)?.into_iter().filter(|request| request.id > after);
+            Ok(remaining.take(usize::try_from(limit).unwrap_or_default()).collect())
+        })
+    })
+}
+
+/// Get the phone numbers that owners who are away have left with a request.
+///
+/// The access is recorded in the audit log.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/look",
+    tag = "voting", params(VoterRequestPath), responses((status = 200, description = "The numbers", body = RequestCallbacks)))]
+fn show_callbacks(call: Call, path: PathParams<VoterRequestPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let callbacks = callbacks::look_at(ctx, &access, &poll, &path.request)?.into_iter();
+        let callbacks = callbacks.map(|callback| RequestCallback { way: callback.way, phone: callback.phone }).collect();
+        reply::json(200, &RequestCallbacks { callbacks })
+    })
+}
+
+/// Mark a request as done.
+///
+/// This is not needed after replacing the slip or handing over the paper ballot, because these close the request automatically.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/voter-requests/{request}/done",
+    tag = "voting", params(VoterRequestPath), responses((status = 204, description = "Done")))]
+fn finish_request(call: Call, path: PathParams<VoterRequestPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        requests::mark_done(ctx, &access, &poll, &path.request)?;
+        Ok(reply::no_content())
+    })
+}

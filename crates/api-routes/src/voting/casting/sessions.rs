@@ -1,0 +1,347 @@
+//! Voting sessions: the steps from presenting a slip to receiving the token for casting a ballot.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::problem::{Code, refusal_code};
+use yepiao_api::http::reply;
+use yepiao_api::views::rolls::Address;
+use yepiao_api::views::shares::OwnShare;
+use yepiao_api::{Answer, Body, Call, Failure, PathParams, PublicPollPath, Result, Router, add_routes, to_rfc3339};
+use yepiao_crypto::hash::Digest;
+use yepiao_crypto::proof::Proof;
+use yepiao_election::rules::{Identification, Revote};
+use yepiao_flows::Context;
+use yepiao_flows::owners::codes::SentCode;
+use yepiao_flows::voting::casting::session::{IdentifiedVoter, PossessionProofInput};
+use yepiao_flows::voting::casting::{self, factor, session};
+use zeroize::Zeroizing;
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, create_challenge, begin_session, send_code, confirm_code, renew_token);
+}
+
+/// A nonce for one proof of possession.
+#[derive(Serialize, ToSchema)]
+struct Challenge {
+    /// 32 bytes in hexadecimal.
+    nonce: String,
+    /// When the nonce expires.
+    #[schema(format = DateTime)]
+    expires_at: String,
+}
+
+/// A Schnorr proof of possession. Both numbers are decimal strings.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = Possession)]
+struct PossessionProof {
+    /// `Hq("yepiao/session/v1|" ‖ origin ‖ "|" ‖ φ ‖ "|" ‖ credential ‖ "|" ‖ nonce ‖ "|" ‖ A)`.
+    #[schema(max_length = 78)]
+    challenge: String,
+    /// The proof's response: `w − x·challenge`.
+    #[schema(max_length = 78)]
+    response: String,
+}
+
+/// A slip's serial, with proof that the caller holds the slip's credential.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewSession {
+    /// The public credential.
+    #[schema(max_length = 64)]
+    credential: String,
+    /// The printed serial. Spaces, hyphens and lower case are accepted.
+    #[schema(max_length = 64, example = "K7P4-92XD")]
+    serial: String,
+    #[schema(max_length = 64)]
+    nonce: String,
+    proof: PossessionProof,
+    /// The `release` value that was returned with the credential of a slip sent by SMS. With it, the voter counts as identified
+    /// and can get a token immediately.
+    #[schema(value_type = Option<String>, max_length = 64, nullable = false)]
+    release: Option<Zeroizing<String>>,
+}
+
+/// A voting session that is waiting for the second factor.
+#[derive(Serialize, ToSchema)]
+#[schema(as = CastSession)]
+struct VotingSession {
+    /// Secret that identifies the session from now on.
+    session: String,
+    /// Four digits that the voter tells a witness.
+    pairing: String,
+    /// The methods by which the voter can be identified.
+    levels: Vec<Identification>,
+    /// When the session expires if no second factor is confirmed.
+    #[schema(format = DateTime)]
+    expires_at: String,
+    voter: SlipVoter,
+    /// The voter's currently valid ballot. Missing if there is none.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    counts: Option<CurrentBallot>,
+    /// The tracker (查票码) of the last ballot cast with this slip's credential, even if that ballot does not count. Missing if
+    /// there is none. Its receipt is at `receipts/{tracker}`, with `-` and `_` instead of `+` and `/`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    tracker: Option<String>,
+    /// Whether a ballot can be replaced.
+    revote: Revote,
+    /// Whether the voter has not voted and has a pending request for a paper ballot.
+    paper_requested: bool,
+    /// The error code that casting a ballot would return now. Missing if a ballot would be accepted.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, example = "voted_already"))]
+    hindrance: Option<&'static str>,
+    /// The voter's estimated share of each cost. Missing if the poll splits none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    shares: Vec<OwnShare>,
+}
+
+/// The voter's details, as printed on the slip.
+#[derive(Serialize, ToSchema)]
+#[schema(as = SlipOf)]
+struct SlipVoter {
+    building: String,
+    stair: String,
+    room: String,
+    /// Masked name.
+    name: String,
+    /// Area of all units together, in 0.01 m².
+    area: i64,
+    /// The voter's other units that count towards `area`, written like `3-2-501`. Missing if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    other_units: Vec<String>,
+    /// The parts of each of `other_units`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    other_addresses: Vec<Address>,
+}
+
+/// A voter's currently valid ballot.
+#[derive(Serialize, ToSchema)]
+#[schema(as = CountsNow)]
+struct CurrentBallot {
+    on_paper: bool,
+    #[schema(format = DateTime)]
+    at: String,
+    /// The tracker (查票码) of an electronic ballot. Missing for a paper ballot.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    tracker: Option<String>,
+}
+
+/// Identifies a voting session.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = TheSession)]
+pub(super) struct SessionBody {
+    #[schema(value_type = String, max_length = 64)]
+    pub(super) session: Zeroizing<String>,
+}
+
+/// The details of a one-time code that was sent by SMS.
+#[derive(Serialize, ToSchema)]
+#[schema(as = CastCodeSent)]
+pub(super) struct CodeSent {
+    /// Identifies the sent code. Send it back together with the code.
+    challenge: String,
+    /// The masked phone number.
+    #[schema(example = "138****5678")]
+    phone: String,
+    #[schema(format = DateTime)]
+    expires_at: String,
+    /// Seconds until the code is sent. This is more than 0 if the phone has just received another code, for example for a family
+    /// member, because carriers deliver only one code per minute.
+    wait_seconds: i64,
+    /// When the code will be sent.
+    #[schema(format = DateTime)]
+    sends_at: String,
+}
+
+impl From<(SentCode, String)> for CodeSent {
+    fn from((sent, phone): (SentCode, String)) -> Self {
+        Self {
+            challenge: sent.challenge.to_string(),
+            phone,
+            expires_at: to_rfc3339(sent.expires_at),
+            wait_seconds: sent.delay_ms.saturating_add(999).div_euclid(1000),
+            sends_at: to_rfc3339(sent.sent_at),
+        }
+    }
+}
+
+/// The second factor.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct SecondFactor {
+    #[schema(value_type = String, max_length = 64)]
+    session: Zeroizing<String>,
+    /// The kind of second factor: `sms` for a code that was sent, `digits` for the last four characters of the ID number.
+    level: Level,
+    /// The `challenge` that was returned when the code was sent (`sms` only). If omitted, any valid code of this voter works.
+    #[serde(default)]
+    #[schema(max_length = 64)]
+    challenge: String,
+    /// The code or characters that the voter typed.
+    #[schema(value_type = String, max_length = 64)]
+    typed: Zeroizing<String>,
+}
+
+/// A second factor that the voter types.
+#[derive(Clone, Copy, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum Level {
+    Sms,
+    Digits,
+}
+
+/// A new proof of possession for a session whose voter was identified.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct Renewal {
+    #[schema(value_type = String, max_length = 64)]
+    session: Zeroizing<String>,
+    #[schema(max_length = 64)]
+    credential: String,
+    #[schema(max_length = 64)]
+    nonce: String,
+    proof: PossessionProof,
+}
+
+/// A token for casting a ballot.
+#[derive(Serialize, ToSchema)]
+struct CastToken {
+    /// The token to send in the header `Authorization: Bearer …`.
+    access_token: String,
+    /// When the token expires.
+    #[schema(format = DateTime)]
+    expires_at: String,
+    /// How the voter was identified.
+    level: Identification,
+    /// The time until which the token can be renewed with a new proof of possession.
+    #[schema(format = DateTime)]
+    renewable_until: String,
+}
+
+fn parse_possession_proof(call: &Call, credential: &str, nonce: String, proof: &PossessionProof) -> Result<PossessionProofInput> {
+    let credential = credential.parse().map_err(|_| Failure::Body("/credential".into()))?;
+    let challenge = proof.challenge.parse().map_err(|_| Failure::Body("/proof/challenge".into()))?;
+    let response = proof.response.parse().map_err(|_| Failure::Body("/proof/response".into()))?;
+    let web_origin = call.service().web_origin().to_owned();
+    Ok(PossessionProofInput { web_origin, credential, nonce, proof: Proof { challenge, response } })
+}
+
+fn token_response(call: &Call, poll: &str, voter: IdentifiedVoter) -> Answer {
+    let now = call.service().now();
+    let (level, until) = (voter.level, voter.renew_until);
+    let issued = call.service().tokens().issue_cast_token(poll, voter, now);
+    let (access_token, expires_at) = issued.ok_or_else(|| call.problem(Code::Internal.into()))?;
+    let body = CastToken { access_token, expires_at: to_rfc3339(expires_at), level, renewable_until: to_rfc3339(until) };
+    Ok(reply::send(reply::json(200, &body).map_err(|failure| call.problem(failure))?))
+}
+
+/// Get a nonce for a proof of possession.
+///
+/// It can be used once, within two minutes.
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/challenges",
+    tag = "voting", operation_id = "ask_challenge", security(()), params(PublicPollPath),
+    responses((status = 201, description = "A nonce", body = Challenge)))]
+async fn create_challenge(call: Call, path: PathParams<PublicPollPath>) -> Answer {
+    let poll = call.casting_poll(&path.poll).await?;
+    call.query_anonymous(move |ctx| {
+        let casting::Challenge { nonce, expires_at } = casting::create_challenge(ctx, poll.poll_id());
+        reply::json(201, &Challenge { nonce, expires_at: to_rfc3339(expires_at) })
+    })
+    .await
+}
+
+/// Begin a voting session.
+///
+/// Requires the slip's serial and a proof of possession of its credential.
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions",
+    tag = "voting", operation_id = "begin", security(()), params(PublicPollPath), request_body = NewSession,
+    responses((status = 201, description = "Started", body = VotingSession)))]
+async fn begin_session(call: Call, path: PathParams<PublicPollPath>, body: Body<NewSession>) -> Answer {
+    let NewSession { credential, serial, nonce, proof, release } = body.read().map_err(|failure| call.problem(failure))?;
+    let claim = parse_possession_proof(&call, &credential, nonce, &proof).map_err(|failure| call.problem(failure))?;
+    let poll = call.casting_poll(&path.poll).await?;
+    let job = move |ctx: &mut Context<'_>| {
+        let release = release.as_ref().map(|release| release.as_str());
+        Ok(session::begin(ctx, &poll, &claim, &serial, release)?)
+    };
+    let started = call.write_anonymous_value(job).await?;
+    // Offer `official` only if a real-name service is configured.
+    let is_available =
+        |level: &&Identification| **level != Identification::Official || call.service().identity_service().is_configured();
+    let levels = started.levels.iter().filter(is_available).copied();
+    let body = VotingSession {
+        session: started.secret.to_string(),
+        pairing: started.pairing,
+        levels: levels.collect(),
+        expires_at: to_rfc3339(started.expires_at),
+        voter: SlipVoter {
+            building: started.voter.building,
+            stair: started.voter.stair,
+            room: started.voter.room,
+            name: started.voter.masked_name,
+            area: started.voter.area,
+            other_units: started.other_units.iter().map(ToString::to_string).collect(),
+            other_addresses: started.other_units.into_iter().map(Address::from).collect(),
+        },
+        counts: started.current_ballot.map(|ballot| CurrentBallot {
+            on_paper: ballot.on_paper,
+            at: to_rfc3339(ballot.at),
+            tracker: ballot.tracker,
+        }),
+        paper_requested: started.paper_requested,
+        tracker: started.last_ballot_digest.map(Digest::to_base64),
+        revote: started.revote,
+        hindrance: started.cast_refusal.map(refusal_code),
+        shares: started.shares.into_iter().map(OwnShare::from).collect(),
+    };
+    Ok(reply::send(reply::json(201, &body).map_err(|failure| call.problem(failure))?))
+}
+
+/// Send a code to the phone number on the roll.
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions/code",
+    tag = "voting", security(()), params(PublicPollPath), request_body = SessionBody,
+    responses((status = 201, description = "Sent", body = CodeSent)))]
+async fn send_code(call: Call, path: PathParams<PublicPollPath>, body: Body<SessionBody>) -> Answer {
+    let SessionBody { session } = body.read().map_err(|failure| call.problem(failure))?;
+    let poll = call.casting_poll(&path.poll).await?;
+    let sent_code = call.write_anonymous_value(move |ctx| Ok(factor::send_code(ctx, &poll, &session)?)).await?;
+    Ok(reply::send(reply::json(201, &CodeSent::from(sent_code)).map_err(|failure| call.problem(failure))?))
+}
+
+/// Confirm the voter's identity with the second factor.
+///
+/// The factor is the code that was sent or, if the rule set allows it, the last four characters of the ID number. Returns a
+/// token.
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions/confirm",
+    tag = "voting", operation_id = "confirm", security(()), params(PublicPollPath), request_body = SecondFactor,
+    responses((status = 200, description = "Recognised", body = CastToken)))]
+async fn confirm_code(call: Call, path: PathParams<PublicPollPath>, body: Body<SecondFactor>) -> Answer {
+    let SecondFactor { session, level, challenge, typed: input } = body.read().map_err(|failure| call.problem(failure))?;
+    let poll = call.casting_poll(&path.poll).await?;
+    let poll_id = poll.poll_id().to_owned();
+    let voter = call.write_anonymous_value(move |ctx| {
+        Ok(match level {
+            Level::Sms => factor::confirm_code(ctx, &poll, &session, (&challenge, &input))?,
+            Level::Digits => factor::confirm_id_digits(ctx, &poll, &session, &input)?,
+        })
+    });
+    let voter = voter.await?.map_err(|refusal| call.problem(refusal.into()))?;
+    token_response(&call, &poll_id, voter)
+}
+
+/// Get or renew a voting token.
+///
+/// Requires a new proof of possession. After a witness has confirmed the session, use this to get the first token.
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/cast-sessions/token",
+    tag = "voting", operation_id = "renew", security(()), params(PublicPollPath), request_body = Renewal,
+    responses((status = 200, description = "Renewed", body = CastToken)))]
+async fn renew_token(call: Call, path: PathParams<PublicPollPath>, body: Body<Renewal>) -> Answer {
+    let Renewal { session, credential, nonce, proof } = body.read().map_err(|failure| call.problem(failure))?;
+    let claim = parse_possession_proof(&call, &credential, nonce, &proof).map_err(|failure| call.problem(failure))?;
+    let poll = call.casting_poll(&path.poll).await?;
+    let poll_id = poll.poll_id().to_owned();
+    let voter = call.write_anonymous_value(move |ctx| Ok(session::renew(ctx, &poll, &claim, &session)?)).await?;
+    token_response(&call, &poll_id, voter)
+}

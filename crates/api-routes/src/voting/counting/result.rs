@@ -1,0 +1,378 @@
+//! The result (计票结果). All its figures come from the signed certificate, so the page cannot differ from the certificate.
+
+use std::collections::BTreeMap;
+
+use actix_web::HttpResponse;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::views::agenda::ExtentPart;
+use yepiao_api::{Answer, Call, PathParams, PendingAnswer, PublicPollPath, Result, Router, add_routes, to_rfc3339};
+use yepiao_assembly::course::Phase;
+use yepiao_election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Subject};
+use yepiao_flows::ResultExt as _;
+use yepiao_flows::voting::counting::{self, CertifiedResult};
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_result, download_certificate);
+}
+
+/// A number of people and their area in 0.01 m².
+#[derive(Deserialize, Serialize, ToSchema)]
+struct Votes {
+    people: u64,
+    area: u64,
+}
+
+/// The result of a poll.
+#[derive(Serialize, ToSchema)]
+struct PollResult {
+    /// The poll's id.
+    poll: String,
+    title: String,
+    /// `counted`, `published`, `final` or `filed`.
+    state: Phase,
+    #[schema(format = DateTime)]
+    counted_at: String,
+    /// When the result was published (公示).
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    published_at: Option<String>,
+    /// The deadline for objections. After it, the result becomes final automatically if all objections are answered.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    comments_until: Option<String>,
+    /// Number of objections to this poll, on any topic, that the preparatory group has not answered yet.
+    objections_unanswered: u32,
+    /// SHA-256 of `certificate.jws`, as on the notice of the result.
+    certificate_digest: String,
+    /// SHA-256 of the record.
+    record_digest: String,
+    certified: Certificate,
+}
+
+/// The content of the signed certificate.
+#[derive(Deserialize, Serialize, ToSchema)]
+struct Certificate {
+    /// The election's fingerprint φ.
+    phi: String,
+    /// The log's name.
+    origin: String,
+    /// SHA-256 of the rule set.
+    rules: String,
+    /// SHA-256 of every file in the record, by name.
+    files: BTreeMap<String, String>,
+    /// The checkpoint that the trustees signed. It covers the log up to the entry for the count sheet of the paper ballots.
+    checkpoint: LogHead,
+    /// The buildings and stairs that decided alone. Missing if the whole estate decided.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    extent: Vec<ExtentPart>,
+    /// The totals of all voters who are entitled to vote.
+    roll: RollTotals,
+    /// The turnout, split by voting channel.
+    participation: Participation,
+    /// The result of each question, in ballot order.
+    items: Vec<ItemResult>,
+}
+
+/// The head of a log.
+#[derive(Deserialize, Serialize, ToSchema)]
+struct LogHead {
+    /// Number of entries.
+    size: u64,
+    /// Root of the Merkle tree, hexadecimal.
+    root: String,
+}
+
+/// The totals of the roll, with and without parking spaces.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = RollCounted)]
+struct RollTotals {
+    parking_counts: bool,
+    with_parking: Votes,
+    without_parking: Votes,
+}
+
+/// The turnout of a poll.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = TookPart)]
+struct Participation {
+    /// All entitled voters.
+    entitled: Votes,
+    /// All participants.
+    took_part: Votes,
+    /// Votes from the voters' own devices.
+    electronic: Votes,
+    /// Votes cast on paper ballots.
+    paper: Votes,
+    /// Electronic votes that voters cast with the help of another person.
+    assisted: Votes,
+}
+
+/// The result of one question on the ballot.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[serde(tag = "type", rename_all = "snake_case")]
+#[schema(as = ItemDecided)]
+enum ItemResult {
+    Committee(CommitteeResult),
+    Matter(MatterResult),
+    Choice(ChoiceResult),
+}
+
+/// The ballot counts for a question: electronic, paper, and both together.
+#[derive(Deserialize, Serialize, ToSchema)]
+struct ItemTurnout {
+    electronic: BallotCounts,
+    paper: BallotCounts,
+    both: BallotCounts,
+}
+
+/// The number of valid, blank and invalid ballots.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = BallotsIn)]
+struct BallotCounts {
+    /// The total of all voters on the roll.
+    total: Votes,
+    /// Ballots with a valid answer, including abstentions (弃权).
+    valid: Votes,
+    blank: Votes,
+    invalid: Votes,
+}
+
+/// Votes for one answer, by how they were cast.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = OptionCounted)]
+struct OptionVotes {
+    /// The name of the answer: `favour`, `against` or `abstain`, or a candidate or an answer of a choice as printed on the ballot.
+    name: String,
+    electronic: Votes,
+    paper: Votes,
+    both: Votes,
+}
+
+/// A sentence about the result. The Chinese version is authoritative.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = SentenceSaid)]
+struct ResultSentence {
+    zh: String,
+    en: String,
+}
+
+/// Whether the votes are `below`, `exactly` at or `above` the required majority, by people and by area.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = Standings)]
+struct MajorityComparison {
+    people: String,
+    area: String,
+}
+
+/// Whether a majority was reached.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = ApprovalReached)]
+struct Approval {
+    standing: MajorityComparison,
+    carried: bool,
+}
+
+/// The decision on a matter.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = MatterDecided)]
+struct MatterResult {
+    title: String,
+    /// The matter's legal subject, as stated in `package.json`.
+    subject: Subject,
+    /// The required majority: `ordinary` (more than half) or `special` (at least three quarters).
+    majority: Majority,
+    turnout: ItemTurnout,
+    /// Votes in favour (同意), against (反对) and abstaining (弃权).
+    options: Vec<OptionVotes>,
+    readings: MatterOutcomes,
+    /// Sentences that describe the turnout and the outcome.
+    sentences: Vec<ResultSentence>,
+}
+
+/// The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = MatterReadings)]
+struct MatterOutcomes {
+    by_rule: MatterOutcome,
+    otherwise: MatterOutcome,
+}
+
+/// The outcome of a matter under one rule for blank and invalid ballots.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = MatterRead)]
+struct MatterOutcome {
+    took_part: Votes,
+    /// How the turnout compares with the required two thirds.
+    participation: MajorityComparison,
+    approval: Approval,
+    verdict: MatterVerdict,
+}
+
+/// The decision on a choice among offers.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = ChoiceDecided)]
+struct ChoiceResult {
+    title: String,
+    /// The legal subject, as stated in `package.json`.
+    subject: Subject,
+    /// The majority that an offer needs: `ordinary` (more than half) or `special` (at least three quarters).
+    majority: Majority,
+    turnout: ItemTurnout,
+    /// Votes for each offer in the announced order, then for 都不同意 and 弃权.
+    options: Vec<OptionVotes>,
+    readings: ChoiceOutcomes,
+    /// The offer that was chosen. Missing if none has the majority.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    winner: Option<NamedOffer>,
+    /// The offers that go into a run-off, in the announced order. Empty unless a first round ended with `no_decision`.
+    run_off: Vec<NamedOffer>,
+    /// Sentences that describe the turnout, the outcome, and each offer.
+    sentences: Vec<ResultSentence>,
+}
+
+/// The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule.
+#[derive(Deserialize, Serialize, ToSchema)]
+struct ChoiceOutcomes {
+    by_rule: ChoiceOutcome,
+    otherwise: ChoiceOutcome,
+}
+
+/// A choice's outcome under one rule for blank and invalid ballots. Offers are 0-based positions in the announced order.
+#[derive(Deserialize, Serialize, ToSchema)]
+struct ChoiceOutcome {
+    took_part: Votes,
+    /// How the turnout compares with the required two thirds.
+    participation: MajorityComparison,
+    /// Whether each offer has the majority.
+    approvals: Vec<Approval>,
+    /// `carried` if an offer has the majority, `rejected` if the owners turned down all offers.
+    verdict: MatterVerdict,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    winner: Option<u64>,
+    run_off: Vec<u64>,
+}
+
+/// An offer.
+#[derive(Deserialize, Serialize, ToSchema)]
+struct NamedOffer {
+    /// The offer's position in the announced order, starting at 0.
+    position: u64,
+    name: String,
+}
+
+/// The result of a committee election.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = CommitteeDecided)]
+struct CommitteeResult {
+    title: String,
+    seats: u64,
+    /// The minimum number of members that a valid committee needs.
+    least: u64,
+    /// Number of alternates to be elected.
+    alternate_places: u64,
+    /// Whether each candidate was voted on separately with 同意, 反对, 弃权.
+    each: bool,
+    turnout: ItemTurnout,
+    /// Votes in favour of each candidate, in the published order.
+    options: Vec<OptionVotes>,
+    readings: CommitteeOutcomes,
+    /// Candidates who are elected no matter how ties are resolved, ordered by rank.
+    elected: Vec<RankedCandidate>,
+    /// Candidates who become alternates no matter how ties are resolved, ordered by rank.
+    alternates: Vec<RankedCandidate>,
+    /// Sentences that describe the turnout, the outcome, and each candidate in the published order.
+    sentences: Vec<ResultSentence>,
+}
+
+/// The outcome under the poll's rule for blank and invalid ballots, and under the alternative rule.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = CommitteeReadings)]
+struct CommitteeOutcomes {
+    by_rule: CommitteeOutcome,
+    otherwise: CommitteeOutcome,
+}
+
+/// An election's outcome under one rule for blank and invalid ballots. Candidates are 0-based positions in the published order.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = CommitteeRead)]
+struct CommitteeOutcome {
+    took_part: Votes,
+    /// How the turnout compares with the required two thirds.
+    participation: MajorityComparison,
+    approvals: Vec<Approval>,
+    elected: Vec<u64>,
+    alternates: Vec<u64>,
+    ties: Vec<CandidateTie>,
+    verdict: CommitteeVerdict,
+}
+
+/// Candidates who are tied, when there are not enough seats or alternate positions for all of them.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = CandidatesTied)]
+struct CandidateTie {
+    candidates: Vec<u64>,
+    /// The number of seats that stay unfilled because of the tie.
+    seats: u64,
+    /// The number of alternate positions that stay unfilled because of the tie.
+    alternates: u64,
+}
+
+/// A candidate.
+#[derive(Deserialize, Serialize, ToSchema)]
+#[schema(as = CandidateRanked)]
+struct RankedCandidate {
+    /// The candidate's position in the published order, starting at 0.
+    position: u64,
+    name: String,
+}
+
+impl PollResult {
+    fn new(certified: CertifiedResult) -> Result<Self> {
+        let CertifiedResult {
+            poll,
+            counted_at,
+            payload,
+            digest,
+            record,
+            objection_deadline: comments_until,
+            objections_unanswered,
+            ..
+        } = certified;
+        Ok(Self {
+            state: poll.phase(),
+            published_at: poll.course.result().map(|result| to_rfc3339(result.at)),
+            comments_until: comments_until.map(to_rfc3339),
+            objections_unanswered,
+            counted_at: to_rfc3339(counted_at),
+            certificate_digest: digest.to_string(),
+            record_digest: record,
+            certified: serde_json::from_value(payload).or_corrupt("results.certificate")?,
+            poll: poll.row.id,
+            title: poll.row.title,
+        })
+    }
+}
+
+/// Get the result (tally) of a counted poll.
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/result",
+    tag = "counting", operation_id = "outcome", security(()), params(PublicPollPath),
+    responses((status = 200, description = "The result", body = PollResult, headers(("ETag" = String)))))]
+fn show_result(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let result = PollResult::new(counting::certified_result(ctx, &path.poll)?)?;
+        Ok(reply::with_one_minute_cache(reply::json(200, &result)?))
+    })
+}
+
+/// Download the signed certificate of the result.
+///
+/// The certificate is a compact JWS (EdDSA). The verification key is in the poll's opening statement.
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/certificate.jws",
+    tag = "counting", operation_id = "certificate", security(()), params(PublicPollPath),
+    responses((status = 200, description = "A JWS", body = String, content_type = "text/plain")))]
+async fn download_certificate(call: Call, path: PathParams<PublicPollPath>) -> Answer {
+    let certified_result = call.query_anonymous_value(move |ctx| Ok(counting::certified_result(ctx, &path.poll)?)).await?;
+    let mut response = HttpResponse::Ok();
+    response.content_type("text/plain; charset=utf-8").insert_header(("Cache-Control", "public, max-age=3600"));
+    Ok(response.body(certified_result.certificate))
+}

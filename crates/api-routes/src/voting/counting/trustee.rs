@@ -1,0 +1,107 @@
+//! Routes that trustees' programs use after the voting to get the progress and to submit signatures and shares. Trustees use
+//! their link from the key ceremony; its secret is sent in the body, never in a path. They first check the public record.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_api::http::reply;
+use yepiao_api::{Answer, Call, Router, add_routes};
+use yepiao_flows::voting::counting::{self, TrusteeCountView};
+use zeroize::Zeroizing;
+
+use crate::voting::counting::progress::CountProgress;
+
+/// A trustee's link.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = CountByLink)]
+struct TrusteeLinkBody {
+    /// The part of the link after `#`.
+    #[schema(value_type = String, max_length = 100)]
+    secret: Zeroizing<String>,
+}
+
+/// A trustee's signature.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = SignatureGiven)]
+struct SignatureBody {
+    /// The part of the link after `#`.
+    #[schema(value_type = String, max_length = 100)]
+    secret: Zeroizing<String>,
+    /// The output of `yepiao trustee sign`, byte for byte.
+    signature: String,
+}
+
+/// A trustee's decryption shares.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = ShareGiven)]
+struct ShareBody {
+    /// The part of the link after `#`.
+    #[schema(value_type = String, max_length = 100)]
+    secret: Zeroizing<String>,
+    /// The output of `yepiao trustee decrypt`, byte for byte.
+    share: String,
+}
+
+/// The count as a trustee sees it.
+#[derive(Serialize, ToSchema)]
+#[schema(as = CountOfTrustee)]
+struct TrusteeCount {
+    /// The trustee's number, from 1.
+    place: i64,
+    name: String,
+    /// The path of the record, which the trustee has to check first.
+    record: String,
+    count: CountProgress,
+}
+
+impl From<TrusteeCountView> for TrusteeCount {
+    fn from(progress: TrusteeCountView) -> Self {
+        let record = format!("/api/v1/public/polls/{}/record", progress.trustee.poll_id);
+        Self { place: progress.trustee.place, name: progress.trustee.name, record, count: progress.progress.into() }
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_count, submit_signature, submit_share);
+}
+
+/// Get the progress of a count as a trustee.
+#[utoipa::path(post, path = "/api/v1/public/trustee/count",
+    tag = "counting", operation_id = "look", security(()), request_body = TrusteeLinkBody,
+    responses((status = 200, description = "The progress", body = TrusteeCount)))]
+async fn show_count(call: Call, body: Body<TrusteeLinkBody>) -> Answer {
+    call.check_attempt_limit()?;
+    let TrusteeLinkBody { secret } = body.read().map_err(|failure| call.problem(failure))?;
+    let progress = call.query_anonymous_value(move |ctx| Ok(counting::find_by_secret(ctx, &secret)?)).await?;
+    call.to_response(reply::json(200, &TrusteeCount::from(progress)))
+}
+
+/// Submit a signature of the closing statement.
+///
+/// It is checked before it is stored, and can never be changed. Submitting it again has no effect.
+#[utoipa::path(post, path = "/api/v1/public/trustee/signature",
+    tag = "counting", operation_id = "sign", security(()), request_body = SignatureBody,
+    responses((status = 200, description = "The count with it", body = TrusteeCount)))]
+async fn submit_signature(call: Call, body: Body<SignatureBody>) -> Answer {
+    call.check_attempt_limit()?;
+    let SignatureBody { secret, signature } = body.read().map_err(|failure| call.problem(failure))?;
+    let progress = call.write_anonymous_value(move |ctx| Ok(counting::submit_signature(ctx, &secret, &signature)?)).await?;
+    call.to_response(reply::json(200, &TrusteeCount::from(progress)))
+}
+
+/// Submit the decryption shares of both sums with their proofs.
+///
+/// This is possible once enough trustees have signed the closing statement. The shares are checked before they are stored, and
+/// can never be changed. Submitting them again has no effect.
+#[utoipa::path(post, path = "/api/v1/public/trustee/share",
+    tag = "counting", operation_id = "share", security(()), request_body = ShareBody,
+    responses((status = 200, description = "The count with them", body = TrusteeCount)))]
+async fn submit_share(call: Call, body: Body<ShareBody, LARGE_BODY_LIMIT>) -> Answer {
+    call.check_attempt_limit()?;
+    let ShareBody { secret, share } = body.read().map_err(|failure| call.problem(failure))?;
+    let progress = call.write_anonymous_value(move |ctx| Ok(counting::submit_shares(ctx, &secret, &share)?)).await?;
+    call.to_response(reply::json(200, &TrusteeCount::from(progress)))
+}

@@ -1,0 +1,68 @@
+//! Printable lists of households.
+
+use serde::Deserialize;
+use yepiao_api::http::reply;
+use yepiao_api::render::print;
+use yepiao_api::render::print::frame::Frame;
+use yepiao_api::{Answer, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes};
+use yepiao_flows::Right;
+use yepiao_flows::accounts::access;
+use yepiao_flows::voting::doors::{self, register};
+use yepiao_flows::voting::opening::deliveries::Filter;
+use yepiao_flows::voting::polls;
+
+/// Filters households by building and stair.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct StairQuery {
+    /// Filters by building. Different forms of the name are accepted, such as `3` or `3号楼`.
+    building: Option<String>,
+    /// Filters by stair.
+    stair: Option<String>,
+}
+
+impl StairQuery {
+    fn filter(&self) -> Filter<'_> {
+        Filter { building: self.building.as_deref(), stair: self.stair.as_deref(), waiting: false }
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, print_lists, print_register);
+}
+
+/// Get printable lists of households by stair (上门名单).
+///
+/// Canvassers get only their assigned buildings.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/doors/lists",
+    tag = "slips", params(PollPath, StairQuery),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+fn print_lists(call: Call, path: PathParams<PollPath>, query: QueryParams<StairQuery>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let households = doors::list(ctx, &access, &poll, query.filter())?;
+        let frame = Frame::for_poll(ctx, &service, &poll)?;
+        Ok(reply::page(&print::doors::render_visit_lists(&frame, &households).to_html()))
+    })
+}
+
+/// Get the printable register of deliveries (送达登记表).
+///
+/// It contains the recipients' names and signatures, so the access is recorded in the audit log. The preparatory group and
+/// supervisors may get it, and so may canvassers for their own buildings.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/doors/register",
+    tag = "slips", params(PollPath, StairQuery),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+async fn print_register(call: Call, path: PathParams<PollPath>, query: QueryParams<StairQuery>) -> Answer {
+    let service = call.shared_service();
+    let page = call.write_signed_in_value(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::LookAtOwners)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let lines = register::read(ctx, &access, &poll, query.filter())?;
+        let frame = Frame::for_poll(ctx, &service, &poll)?;
+        Ok(reply::page(&print::doors::render_register(&frame, ctx.now, &lines).to_html()))
+    });
+    Ok(reply::send(page.await?))
+}

@@ -1,0 +1,116 @@
+//! API views of households and visits.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_api::to_rfc3339;
+use yepiao_flows::voting::casting::request_states::RequestState;
+use yepiao_flows::voting::casting::requests::RequestKind;
+use yepiao_flows::voting::doors;
+use yepiao_flows::voting::doors::visits::Outcome;
+use yepiao_flows::voting::opening::deliveries::State as SlipState;
+
+/// A voter's household, with its slip and visits.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Door)]
+pub(super) struct HouseholdView {
+    /// The voter's number on the roll.
+    number: i64,
+    building: String,
+    stair: String,
+    #[schema(example = "501")]
+    room: String,
+    /// Masked name.
+    name: String,
+    /// The slip's state.
+    state: SlipState,
+    /// The id of the voter's printed slip that is currently valid.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    slip: Option<String>,
+    /// The serial on the slip's stub. For a replacement slip, it is missing until the voting has ended.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    serial: Option<String>,
+    /// The name of the person who delivered the slip.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    deliverer: Option<String>,
+    /// The visits, oldest first, without withdrawn ones.
+    visits: Vec<Visit>,
+    /// What the owner has asked for on the phone and has not got yet. Voting does not change it.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    requests: Vec<DoorRequest>,
+}
+
+/// A request for a new slip or a paper ballot.
+#[derive(Serialize, ToSchema)]
+struct DoorRequest {
+    wants: RequestKind,
+    state: RequestState,
+    /// Whether the owner is away, and waits for a call instead of a visit.
+    away: bool,
+    /// The time that the owner was promised.
+    #[schema(format = DateTime)]
+    due: String,
+}
+
+impl From<doors::DoorRequest> for DoorRequest {
+    fn from(request: doors::DoorRequest) -> Self {
+        Self { wants: request.kind, state: request.state, away: request.is_remote, due: to_rfc3339(request.due_at) }
+    }
+}
+
+/// A visit to a household.
+#[derive(Serialize, ToSchema)]
+struct Visit {
+    id: String,
+    outcome: Outcome,
+    #[schema(format = DateTime)]
+    at: String,
+    /// The account of the person who made the visit.
+    by: String,
+    /// The name of the person who made the visit.
+    visitor: String,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    come_back_at: Option<String>,
+    has_photo: bool,
+    /// Whether this visit contradicts the recorded delivery, because it reports a second handover or a later refusal.
+    conflicts: bool,
+    /// Present and true if it asks for a paper ballot, and one was handed to the voter since.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    got_paper: bool,
+}
+
+impl From<doors::Visit> for Visit {
+    fn from(doors::Visit { row, outcome, visitor, has_conflict: conflicts, got_paper }: doors::Visit) -> Self {
+        let (at, come_back_at) = (to_rfc3339(row.visited_at), row.come_back_at.map(to_rfc3339));
+        Self {
+            id: row.id,
+            outcome,
+            at,
+            by: row.visited_by,
+            visitor,
+            come_back_at,
+            has_photo: row.has_photo,
+            conflicts,
+            got_paper,
+        }
+    }
+}
+
+impl From<doors::Household> for HouseholdView {
+    fn from(doors::Household { summary, slip, serial, deliverer, visits, requests }: doors::Household) -> Self {
+        Self {
+            number: summary.number,
+            building: summary.unit.building,
+            stair: summary.unit.stair,
+            room: summary.unit.room,
+            name: summary.name,
+            state: summary.state,
+            slip,
+            serial,
+            deliverer,
+            visits: visits.into_iter().map(Visit::from).collect(),
+            requests: requests.into_iter().map(DoorRequest::from).collect(),
+        }
+    }
+}

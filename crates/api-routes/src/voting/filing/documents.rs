@@ -1,0 +1,151 @@
+//! Scans and photos in the folders of a poll.
+
+use actix_web::web::{Bytes, Payload};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::state::uploads::Uploader;
+use yepiao_api::{Answer, Call, NO_BODY, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
+use yepiao_flows::accounts::access;
+use yepiao_flows::accounts::audit::{self, Action};
+use yepiao_flows::base::files;
+use yepiao_flows::voting::documents::{self, Operation};
+use yepiao_flows::voting::polls;
+use yepiao_flows::{Error, Right};
+use yepiao_store::base::file::{File, StoredMediaType};
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_documents, add_document, download_document, remove_document);
+}
+
+/// Path parameters of a folder.
+#[derive(Clone, Deserialize, utoipa::IntoParams)]
+struct FolderPath {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// The folder's name: `boxes`, `offline`, `answer`, a mandate's `folder`, or the `key` of a checklist item.
+    folder: String,
+}
+
+/// Path parameters of a document.
+#[derive(Deserialize, utoipa::IntoParams)]
+struct DocumentPath {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// The folder's name.
+    folder: String,
+    /// The document's id.
+    file: String,
+}
+
+/// A scan or photo.
+#[derive(Serialize, ToSchema)]
+struct PollDocument {
+    id: String,
+    /// `image/jpeg` or `application/pdf`.
+    media: StoredMediaType,
+    bytes: i64,
+    /// SHA-256 of the file.
+    digest: String,
+    #[schema(format = DateTime)]
+    added_at: String,
+}
+
+impl From<File> for PollDocument {
+    fn from(File { id, media, bytes, digest, created_at, .. }: File) -> Self {
+        Self { id, media, bytes, digest, added_at: to_rfc3339(created_at) }
+    }
+}
+
+/// A folder, and what the caller may do in it now.
+#[derive(Serialize, ToSchema)]
+struct PollFolder {
+    documents: Vec<PollDocument>,
+    may_add: bool,
+    may_remove: bool,
+}
+
+/// List the documents of a folder.
+///
+/// The required role depends on the kind of documents in the folder.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
+    tag = "filing", params(FolderPath), responses((status = 200, description = "Oldest first", body = PollFolder)))]
+fn list_documents(call: Call, path: PathParams<FolderPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::See)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        documents::check_access(ctx, &access, &poll, &path.folder, Operation::View)?;
+        let documents = documents::list(ctx, &poll, &path.folder)?.into_iter().map(PollDocument::from).collect();
+        let mut is_allowed = |operation| match documents::check_access(ctx, &access, &poll, &path.folder, operation) {
+            Err(Error::Refused(_)) => Ok(false),
+            result => result.map(|()| true),
+        };
+        reply::json(
+            200,
+            &PollFolder { documents, may_add: is_allowed(Operation::Add)?, may_remove: is_allowed(Operation::Remove)? },
+        )
+    })
+}
+
+/// Add a document to a folder.
+///
+/// Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A folder holds at most 40 files. The required role depends on the folder:
+/// only the staff who are responsible for that kind of document may add one.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}",
+    tag = "filing", params(FolderPath),
+    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The scan or photo"),
+    responses((status = 201, description = "Kept", body = PollDocument)))]
+async fn add_document(call: Call, path: PathParams<FolderPath>, payload: Payload) -> Answer {
+    let path_copy = path.clone();
+    call.query_signed_in_value(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, Right::See)?;
+        let poll = polls::load(ctx, &access, &path_copy.poll)?;
+        Ok(documents::check_access(ctx, &access, &poll, &path_copy.folder, Operation::Add)?)
+    })
+    .await?;
+    let upload = call.receive_upload(payload, files::Kind::Document, Uploader::Staff).await?;
+    call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::See)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        reply::json(201, &PollDocument::from(documents::add(ctx, &access, &poll, &path.folder, &upload)?))
+    })
+    .await
+}
+
+/// Download a document.
+///
+/// The access is recorded in the audit log.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
+    tag = "filing", params(DocumentPath),
+    responses((status = 200, description = "The file", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf")))))]
+async fn download_document(call: Call, path: PathParams<DocumentPath>) -> Answer {
+    let pending = call.write_signed_in_value(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::See)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        documents::check_access(ctx, &access, &poll, &path.folder, Operation::View)?;
+        let document = documents::open(ctx, &poll, &path.folder, &path.file)?;
+        let details = [("folder", path.folder.as_str().into()), ("file", path.file.as_str().into())];
+        audit::record_in_community(ctx, &access, Action::LookedAtDocument, &path.poll, &details)?;
+        Ok(document)
+    });
+    let (file, bytes) = pending.await?;
+    Ok(reply::file(file.media.as_str(), &format!("document.{}", file.media.extension()), &bytes))
+}
+
+/// Delete a document.
+///
+/// Not possible once a vote, the count or the filing depends on the document.
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/polls/{poll}/documents/{folder}/{file}",
+    tag = "filing", params(DocumentPath), responses((status = 204, description = "Deleted")))]
+fn remove_document(call: Call, path: PathParams<DocumentPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::See)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        documents::remove(ctx, &access, &poll, &path.folder, &path.file)?;
+        Ok(reply::no_content())
+    })
+}

@@ -1,0 +1,194 @@
+//! Sheets that people print, sign and hand in. They are in Chinese, because the offices require it.
+
+mod cover;
+mod forms;
+mod proceedings;
+mod result;
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::render::print::Document;
+use yepiao_api::render::print::frame::Frame;
+use yepiao_api::render::print::notice_data::render_poster;
+use yepiao_api::render::print::report::Report;
+use yepiao_api::state::service::Service;
+use yepiao_api::{Answer, Call, PathParams, Router, add_routes};
+use yepiao_election::outcome::Subject;
+use yepiao_flows::accounts::access::{self, CommunityAccess};
+use yepiao_flows::accounts::audit::{self, Action};
+use yepiao_flows::accounts::communities;
+use yepiao_flows::voting::polls::{self, Poll};
+use yepiao_flows::{Context, Error, Right};
+use yepiao_store::Millis;
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, print_sheet);
+}
+
+type SheetBuilder = fn(&mut Context<'_>, &SheetContext<'_>) -> Result<Report, Error>;
+
+/// The sheets that are always included in `filing.zip`, in file order.
+const FILING_SHEETS: &[SheetBuilder] = &[
+    cover::build_checklist,
+    cover::build_ballot_location_sheet,
+    proceedings::build_minutes_report,
+    result::build_summary_report,
+    result::build_participants_report,
+    result::build_members_report,
+    proceedings::build_boxes_report,
+    proceedings::build_mandates_report,
+    proceedings::build_postings_report,
+    proceedings::build_objections_report,
+];
+
+/// Builds all sheets of a poll's `filing.zip` and returns each with its file number.
+pub(super) fn build_filing_sheets(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Vec<(usize, Report)>, Error> {
+    let mut sheets = FILING_SHEETS.iter().map(|write| write(ctx, source).map(Some)).collect::<Result<Vec<_>, _>>()?;
+    for subject in [Subject::RulesOfProcedure, Subject::ManagementRules] {
+        sheets.push(result::build_adopted_rules(ctx, source, subject)?);
+    }
+    sheets.push(source.poll.election().map(|_| forms::build_pledge_form(source)));
+    Ok(sheets.into_iter().enumerate().filter_map(|(number, sheet)| Some((number, sheet?))).collect())
+}
+
+/// The input for building a sheet: the poll and the caller's access.
+pub(super) struct SheetContext<'s> {
+    pub(super) access: &'s CommunityAccess,
+    pub(super) poll: &'s Poll,
+    pub(super) community: String,
+    pub(super) frame: Frame,
+    /// The service's URL.
+    url: String,
+}
+
+impl<'s> SheetContext<'s> {
+    pub(super) fn new(
+        ctx: &mut Context<'_>,
+        service: &Service,
+        access: &'s CommunityAccess,
+        poll: &'s Poll,
+    ) -> Result<Self, Error> {
+        let (community, frame) = (communities::get(ctx, access)?.name, Frame::for_poll(ctx, service, poll)?);
+        Ok(Self { access, poll, community, frame, url: service.public_url().to_owned() })
+    }
+
+    /// What the sheets call those who were entitled to vote.
+    const fn entitled_label(&self) -> &'static str {
+        if self.poll.extent.is_empty() { "全体业主" } else { "表决范围内的业主" }
+    }
+
+    /// Renders a sheet as a printable document.
+    pub(super) fn render(&self, sheet: &Report) -> Document {
+        sheet.to_document(&self.frame)
+    }
+
+    /// Formats a timestamp as local time, for example `2027年3月27日 24:00`.
+    pub(super) fn format_time(&self, at: Millis) -> String {
+        self.poll.rules.rules().calendar.value.end_in_words(at).map(|[zh, _]| zh).unwrap_or_default()
+    }
+
+    /// Formats a timestamp as a local date, for example `2027年3月27日`.
+    fn format_date(&self, at: Millis) -> String {
+        let day = self.poll.rules.rules().calendar.value.date_at(at);
+        day.map(|day| format!("{}年{}月{}日", day.year(), day.month(), day.day())).unwrap_or_default()
+    }
+}
+
+/// The name of a sheet: a blank form (`…_form`), the result poster, or a sheet from `filing.zip`.
+#[derive(Clone, Copy, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum SheetName {
+    ProxyForm,
+    HelpForm,
+    OfflineForm,
+    Boxes,
+    Summary,
+    Details,
+    Members,
+    Minutes,
+    Whereabouts,
+    Checklist,
+    NominationForm,
+    ObjectionForm,
+    Poster,
+    Procedure,
+    Covenant,
+    PledgeForm,
+}
+
+/// Path parameters of a sheet.
+#[derive(Clone, Deserialize, utoipa::IntoParams)]
+struct SheetPath {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// The sheet's name.
+    #[param(inline)]
+    sheet: SheetName,
+}
+
+/// Get a sheet as a printable page.
+///
+/// Auditors cannot get the blank forms. Canvassers cannot get `boxes`, `poster` or `summary` (汇总表). Only the preparatory group
+/// and supervisors can get the others. `details` (明细表) and `members` (当选名单) have personal data, so the audit log
+/// records each access.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/sheets/{sheet}",
+    tag = "filing", params(SheetPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+async fn print_sheet(call: Call, path: PathParams<SheetPath>) -> Answer {
+    let (right, build): (Right, SheetBuilder) = match path.sheet {
+        SheetName::Poster => return serve_poster(call, path).await,
+        SheetName::NominationForm => (Right::SeeMandates, |_, _| Ok(forms::build_nomination_form())),
+        SheetName::ObjectionForm => (Right::SeeMandates, |_, source| Ok(forms::build_objection_form(source))),
+        SheetName::ProxyForm => (Right::SeeMandates, |_, source| Ok(forms::build_proxy_form(source))),
+        SheetName::HelpForm => (Right::SeeMandates, |_, _| Ok(forms::build_help_form())),
+        SheetName::OfflineForm => (Right::SeeMandates, |_, source| Ok(forms::build_offline_form(source))),
+        SheetName::Boxes => (Right::SeePapers, proceedings::build_boxes_report),
+        SheetName::Summary => (Right::SeePapers, result::build_summary_report),
+        SheetName::Details => (Right::SeeFiling, result::build_participants_report),
+        SheetName::Members => (Right::SeeFiling, result::build_members_report),
+        SheetName::Minutes => (Right::SeeFiling, proceedings::build_minutes_report),
+        SheetName::Whereabouts => (Right::SeeFiling, cover::build_ballot_location_sheet),
+        SheetName::Procedure => {
+            (Right::SeeFiling, |ctx, source| result::build_rules_report(ctx, source, Subject::RulesOfProcedure))
+        }
+        SheetName::Covenant => {
+            (Right::SeeFiling, |ctx, source| result::build_rules_report(ctx, source, Subject::ManagementRules))
+        }
+        SheetName::PledgeForm => (Right::SeeMandates, |_, source| Ok(forms::build_pledge_form(source))),
+        SheetName::Checklist => (Right::SeeFiling, cover::build_checklist),
+    };
+    let (service, path_copy) = (call.shared_service(), path.clone());
+    let pending = call.query_signed_in_value(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, right)?;
+        let poll = polls::load(ctx, &access, &path_copy.poll)?;
+        let source = SheetContext::new(ctx, &service, &access, &poll)?;
+        Ok((source.render(&build(ctx, &source)?).to_html(), access))
+    });
+    let (html, access) = pending.await?;
+    let personal_list = match path.sheet {
+        SheetName::Details => Some("participants"),
+        SheetName::Members => Some("elected"),
+        _ => None,
+    };
+    if let Some(list) = personal_list {
+        let details = [("list", list.into())];
+        call.write_signed_in_value(move |ctx, _| {
+            Ok(audit::record_in_community(ctx, &access, Action::ListExported, &path.poll, &details)?)
+        })
+        .await?;
+    }
+    call.to_response(Ok(reply::page(&html)))
+}
+
+async fn serve_poster(call: Call, path: PathParams<SheetPath>) -> Answer {
+    let service = call.shared_service();
+    let page = call.query_signed_in_value(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        Ok(reply::page_with_photos(render_poster(ctx, &service, &poll)?.to_html()))
+    });
+    Ok(reply::send(page.await?))
+}

@@ -1,0 +1,94 @@
+//! Routes for nominations (自荐、推荐). Nominees use [`nominee`], and staff use [`entry`] and [`review`]. The list of candidates
+//! is in [`candidates`] and [`public`].
+
+mod candidates;
+mod entry;
+mod form;
+mod nominee;
+mod public;
+mod review;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::{Result, Router, to_rfc3339};
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::voting::nominations::{self, StoredNomination};
+use yepiao_store::voting::nomination::{Nomination as Row, NominationStatus, OriginKind};
+use zeroize::Zeroizing;
+
+pub(crate) fn routes(router: &mut Router) {
+    nominee::routes(router);
+    entry::routes(router);
+    review::routes(router);
+    candidates::routes(router);
+    public::routes(router);
+}
+
+/// Path parameters of a nomination.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct NominationPath {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// The nomination's id.
+    nomination: String,
+}
+
+/// A nomination. It has no personal data unless the list is requested with names.
+#[derive(Serialize, ToSchema)]
+struct Nomination {
+    id: String,
+    /// The reference number that was given to the nominee.
+    number: String,
+    origin: OriginKind,
+    standing: NominationStatus,
+    #[schema(format = DateTime)]
+    created_at: String,
+    /// The current version. Put it in quotation marks when you send it in `If-Match`.
+    version: i64,
+    /// The nominee's name. Present only in lists requested with `names=true`, and only until the data is erased.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(value_type = Option<String>, nullable = false))]
+    name: Option<Zeroizing<String>>,
+}
+
+impl From<Row> for Nomination {
+    fn from(row: Row) -> Self {
+        Self {
+            id: row.id,
+            number: row.number,
+            origin: row.origin,
+            standing: row.standing,
+            created_at: to_rfc3339(row.created_at),
+            version: row.version,
+            name: None,
+        }
+    }
+}
+
+/// Number and secret of a new nomination. They cannot be shown again.
+#[derive(Serialize, ToSchema)]
+#[schema(as = NominationMade)]
+struct CreatedNomination {
+    /// The nomination's id.
+    id: String,
+    /// A reference number of 8 characters, of which the last is a check character. It gives no access to the nomination.
+    #[schema(example = "K7P4-92XD")]
+    number: String,
+    /// The secret that gives access to the nomination. Send it in the header `Yepiao-Secret`. Only the nominee should have it.
+    #[schema(value_type = String)]
+    secret: Zeroizing<String>,
+}
+
+impl From<nominations::NominationCredentials> for CreatedNomination {
+    fn from(access: nominations::NominationCredentials) -> Self {
+        Self { id: access.id, number: access.number.grouped(), secret: access.secret }
+    }
+}
+
+/// Builds the reply to an update, which contains the nomination and its new version.
+fn nomination_reply(stored: StoredNomination) -> Result<Reply> {
+    let version = stored.row.version;
+    Ok(reply::with_version(reply::json(200, &Nomination::from(stored.row))?, version))
+}

@@ -1,0 +1,319 @@
+//! Review of nominations (资格审查). Each access to a nomination is logged.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::render::workbook::Cell;
+use yepiao_api::{Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, to_rfc3339};
+use yepiao_assembly::nomination::review::{Reason, Review, Verdict};
+use yepiao_assembly::role::Role as Office;
+use yepiao_assembly::search::Search;
+use yepiao_election::language::Text;
+use yepiao_flows::accounts::access;
+use yepiao_flows::accounts::audit::Action;
+use yepiao_flows::voting::nominations::{self, Content};
+use yepiao_flows::voting::polls;
+use yepiao_flows::{Context, Error, Right};
+use yepiao_store::Millis;
+use yepiao_store::accounts::membership::Role;
+use yepiao_store::voting::nomination::Nomination as Row;
+use zeroize::Zeroizing;
+
+use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list};
+use crate::voting::nominations::form::SubmittedForm;
+use crate::voting::nominations::{Nomination, NominationPath, nomination_reply};
+
+/// Path parameters of a nomination's photo.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct PhotoPath {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// The nomination's id.
+    nomination: String,
+    /// The photo's id.
+    photo: String,
+}
+
+/// A new review.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewReview {
+    /// `accept` or `reject`.
+    verdict: NewVerdict,
+    /// Reasons for a rejection: `not_an_owner`, `no_full_capacity`, `serves_property_company`, `owes_property_fee`,
+    /// `owes_maintenance_fund`, `illegal_building`, `dishonest_or_convicted`, `untrue_statement`, `conflict_of_office`,
+    /// `objection_upheld` or `local_rule`.
+    #[serde(default)]
+    #[schema(max_items = 11)]
+    reasons: Vec<String>,
+    /// The reviewer's findings. Required for `untrue_statement`, `objection_upheld` and `local_rule`.
+    #[serde(default)]
+    #[schema(max_length = 1000)]
+    note: String,
+}
+
+/// The result of a review.
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum NewVerdict {
+    Accept,
+    Reject,
+}
+
+/// A review.
+#[derive(Serialize, ToSchema)]
+#[schema(as = ReviewMade)]
+struct ReviewView {
+    /// The reviewer's account.
+    by: String,
+    #[schema(format = DateTime)]
+    at: String,
+    accepts: bool,
+    /// Reasons for a rejection.
+    reasons: Vec<Reason>,
+    note: String,
+}
+
+impl From<&Review> for ReviewView {
+    fn from(review: &Review) -> Self {
+        let reasons = match &review.verdict {
+            Verdict::Accept => Vec::new(),
+            Verdict::Reject(reasons) => reasons.clone(),
+        };
+        Self {
+            by: review.by.0.clone(),
+            at: to_rfc3339(review.at),
+            accepts: review.verdict == Verdict::Accept,
+            reasons,
+            note: review.note.clone(),
+        }
+    }
+}
+
+/// A stored photo.
+#[derive(Serialize, ToSchema)]
+#[schema(as = PhotoKept)]
+struct StoredPhoto {
+    id: String,
+    /// SHA-256 of the photo.
+    digest: String,
+}
+
+/// The personal data of a nomination.
+#[derive(Serialize, ToSchema)]
+struct Nominee {
+    form: SubmittedForm,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(value_type = String, nullable = false))]
+    phone: Option<Zeroizing<String>>,
+    /// Whether the nominee's identity was verified with a code sent to the phone number on the roll.
+    identified_by_code: bool,
+    /// When the staff last changed or first gave that number, if it was in the 90 days before the nomination or later. Somebody
+    /// else may then have got the code.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    phone_changed_at: Option<String>,
+    /// Accounts of the staff members who checked an identity document.
+    identified_by: Vec<String>,
+    reviews: Vec<ReviewView>,
+}
+
+impl Nominee {
+    fn new(content: Content, phone_changed_at: Option<Millis>) -> Self {
+        Self {
+            form: content.nomination.form().into(),
+            phone: content.phone,
+            identified_by_code: content.identified.by_code,
+            phone_changed_at: phone_changed_at.map(to_rfc3339),
+            identified_by: content.identified.by_document,
+            reviews: content.nomination.reviews().iter().map(ReviewView::from).collect(),
+        }
+    }
+}
+
+/// A nomination with its personal data.
+#[derive(Serialize, ToSchema)]
+#[schema(as = NominationLookedAt)]
+struct NominationDetails {
+    nomination: Nomination,
+    /// The nominee's personal data. Missing after it has been erased.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    nominee: Option<Nominee>,
+    photos: Vec<StoredPhoto>,
+    /// The staff roles that the nominee holds and must give up. Staff accounts are matched by phone number and by their seat on
+    /// the committee.
+    #[schema(value_type = Vec<String>)]
+    offices: Vec<Office>,
+    /// The roles of staff members with the same name as the nominee. The reviewer should check if it is the same person.
+    same_name: Vec<Role>,
+    /// What the committee's current term says of the nominee. `sitting`: has a seat, and so cannot be accepted in this
+    /// by-election. `recalled`, `sold_flat`: left the committee for that reason. Missing otherwise.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    seat: Option<nominations::SeatRemark>,
+}
+
+/// The query parameter for including the nominees' names in a list.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct NamesQuery {
+    /// Whether to include the nominees' names. Access to the names is recorded in the audit log.
+    #[serde(default)]
+    names: bool,
+}
+
+struct NominationRow {
+    row: Row,
+    /// The nominee's name, if the request asked for names.
+    name: Option<Zeroizing<String>>,
+}
+
+impl ListRow for NominationRow {
+    const NAME: &'static str = "nominations";
+    const TITLE: Text = ["报名", "Nominations"];
+    const STATES: &'static [(&'static str, Text)] = &[
+        ("awaits_consent", ["等本人同意", "Nominee has to agree"]),
+        ("in_review", ["正在审查", "In review"]),
+        ("accepted", ["通过审查", "Accepted"]),
+        ("rejected", ["没有通过审查", "Not accepted"]),
+        ("withdrawn", ["已经退出", "Withdrawn"]),
+    ];
+    const OPEN: &'static [&'static str] = &["awaits_consent", "in_review"];
+    const ORDERS: &'static [Order<Self>] = &[Order::Natural("oldest"), Order::Desc("newest", |item| item.row.id.clone())];
+    const FILTERS: &'static [&'static str] = &["names"];
+    const COLUMNS: &'static [Column<Self>] = &[
+        Column(["编号", "Number"], |item| Cell::text(&item.row.number)),
+        Column(["情况", "State"], Self::state_cell),
+        Column(["怎么报名的", "How"], |item| label_cell(ORIGIN_LABELS, item.row.origin.as_str())),
+        Column(["报名时间", "Since"], |item| Cell::Time(item.row.created_at)),
+    ];
+
+    fn key(&self) -> Vec<String> {
+        vec![self.row.id.clone()]
+    }
+
+    fn state(&self) -> &str {
+        self.row.standing.as_str()
+    }
+
+    fn matches(&self, search: &Search) -> bool {
+        search.is_number(&self.row.number)
+    }
+
+    fn names(&self, ctx: &Context<'_>) -> Result<Vec<Zeroizing<String>>, Error> {
+        Ok(nominations::nominee_name(ctx, &self.row)?.into_iter().collect())
+    }
+}
+
+/// Display names of the origins of a nomination.
+const ORIGIN_LABELS: &[(&str, Text)] = &[
+    ("self_nominated", ["自荐", "Self-nominated"]),
+    ("owners", ["业主推荐", "By other owners"]),
+    ("body", ["居委会、街道推荐", "By a public body"]),
+];
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_nominations, show_nomination, show_photo, review_nomination, reopen_review);
+}
+
+/// List a poll's nominations.
+///
+/// The list contains no personal data unless names are requested. Only the preparatory group and supervisors may get it.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/nominations",
+    tag = "nominations", operation_id = "list", params(PollPath, NamesQuery, ListQuery<NominationRow>),
+    responses((status = 200, description = "A page, oldest first", body = inline(ListPage<Nomination>))))]
+fn list_nominations(
+    call: Call,
+    path: PathParams<PollPath>,
+    options: QueryParams<NamesQuery>,
+    query: QueryParams<ListQuery<NominationRow>>,
+) -> PendingAnswer {
+    let to_view = |NominationRow { row, name }| Nomination { name, ..row.into() };
+    send_list(call, query.into_inner(), to_view, move |ctx, caller, list| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeNominations)?;
+        let selection = list.read(ctx, access, |ctx, access, [after], rows| {
+            let items = nominations::page(ctx, access, &path.poll, &after, rows)?.into_iter().map(|row| {
+                let nominee = if options.names { nominations::nominee(ctx, &row)? } else { None };
+                Ok(NominationRow { row, name: nominee.map(|(name, _)| name) })
+            });
+            items.collect()
+        })?;
+        Ok(selection.with_audit(Action::LookedAtNominees, |item| item.name.is_some()))
+    })
+}
+
+/// Get a nomination with its personal data.
+///
+/// The access is recorded in the audit log.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/look",
+    tag = "nominations", operation_id = "look", params(NominationPath),
+    responses((status = 200, description = "The nomination", body = NominationDetails, headers(("ETag" = String)))))]
+fn show_nomination(call: Call, path: PathParams<NominationPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeNominations)?;
+        let details = nominations::get_details(ctx, &access, &path.poll, &path.nomination)?;
+        let version = details.stored.row.version;
+        let photos = details.photos.into_iter().map(|file| StoredPhoto { id: file.id, digest: file.digest });
+        let view = NominationDetails {
+            nomination: details.stored.row.into(),
+            nominee: details.stored.content.map(|content| Nominee::new(content, details.phone_changed_at)),
+            photos: photos.collect(),
+            offices: details.offices,
+            same_name: details.same_name_roles,
+            seat: details.seat,
+        };
+        Ok(reply::with_version(reply::json(200, &view)?, version))
+    })
+}
+
+/// Download a nominee's photo.
+///
+/// The access is recorded in the audit log.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/photos/{photo}",
+    tag = "nominations", operation_id = "look_at_photo", params(PhotoPath),
+    responses((status = 200, description = "The photo", body = Vec<u8>, content_type = "image/jpeg",
+        headers(("Content-Disposition" = String)))))]
+async fn show_photo(call: Call, path: PathParams<PhotoPath>) -> Answer {
+    let (row, bytes) = call
+        .write_signed_in_value(move |ctx, caller| {
+            let access = access::authorize(ctx, caller, &path.community, Right::SeeNominations)?;
+            Ok(nominations::get_photo(ctx, &access, &path.poll, (&path.nomination, &path.photo))?)
+        })
+        .await?;
+    Ok(reply::file(row.media.as_str(), &row.id, &bytes))
+}
+
+/// Review a nomination.
+///
+/// The nomination is decided when two reviews have the same verdict. If the first two disagree, a third review decides. Only
+/// members of the preparatory group may review, and only if they are not candidates and did not recommend the nominee.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reviews",
+    tag = "nominations", operation_id = "review",
+    params(NominationPath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
+    request_body = NewReview,
+    responses((status = 200, description = "The reviewed nomination", body = Nomination, headers(("ETag" = String)))))]
+fn review_nomination(call: Call, path: PathParams<NominationPath>, body: Body<NewReview>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
+        polls::load(ctx, &access, &path.poll)?;
+        let (version, NewReview { verdict, reasons, note }) = (version?, body.read()?);
+        let review = (verdict == NewVerdict::Accept, reasons.as_slice(), note.as_str());
+        nomination_reply(nominations::review(ctx, &access, &path.poll, (&path.nomination, version), review)?)
+    })
+}
+
+/// Reset a nomination's reviews.
+///
+/// Use this after an objection or when there are new facts. The nomination is then reviewed again.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/nominations/{nomination}/reopen",
+    tag = "nominations", operation_id = "reopen",
+    params(NominationPath, ("If-Match" = String, Header, description = "The version read last, in quotation marks")),
+    responses((status = 200, description = "The reopened nomination", body = Nomination, headers(("ETag" = String)))))]
+fn reopen_review(call: Call, path: PathParams<NominationPath>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
+        polls::load(ctx, &access, &path.poll)?;
+        nomination_reply(nominations::reset_reviews(ctx, &access, &path.poll, (&path.nomination, version?))?)
+    })
+}

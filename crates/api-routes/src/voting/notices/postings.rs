@@ -1,0 +1,155 @@
+//! Records of where a notice was posted, with photos.
+
+use actix_web::HttpResponse;
+use actix_web::http::header;
+use actix_web::web::{Bytes, Payload};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::state::clock::{parse_rfc3339, to_rfc3339};
+use yepiao_api::state::uploads::Uploader;
+use yepiao_api::{Answer, Call, Failure, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes};
+use yepiao_assembly::notice::posting::Seen;
+use yepiao_flows::accounts::access;
+use yepiao_flows::base::files;
+use yepiao_flows::voting::{notices, polls};
+use yepiao_flows::{FieldFault, Refusal, Right};
+use yepiao_store::voting::notice as rows;
+
+use crate::voting::notices::NoticePath;
+
+/// Path parameters of a posting record.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct PostingPath {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// The notice's id.
+    notice: String,
+    /// The id of the posting record.
+    posting: String,
+}
+
+/// Query parameters for reporting whether a notice is posted at a place. The request body is a photo of that place.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+struct ObservationQuery {
+    /// One of the notice's places.
+    #[param(value_type = String, max_length = 60)]
+    place: Option<String>,
+    /// What was seen: `hangs` (the notice is posted), `gone` (it has disappeared) or `taken_down` (staff removed it).
+    #[param(value_type = String, example = "hangs")]
+    seen: Option<String>,
+    /// When the place was checked (RFC 3339). Defaults to now.
+    #[param(value_type = Option<String>, format = DateTime)]
+    at: Option<String>,
+}
+
+/// A record of whether a notice was posted at one place at one time.
+#[derive(Serialize, ToSchema)]
+struct Posting {
+    id: String,
+    place: String,
+    seen: Seen,
+    #[schema(format = DateTime)]
+    at: String,
+    #[schema(format = DateTime)]
+    recorded_at: String,
+    /// The account that created this record.
+    recorded_by: String,
+    /// SHA-256 of the photo, hexadecimal.
+    photo: String,
+}
+
+impl From<rows::Posting> for Posting {
+    fn from(row: rows::Posting) -> Self {
+        Self {
+            id: row.id,
+            place: row.place,
+            seen: row.seen,
+            at: to_rfc3339(row.at),
+            recorded_at: to_rfc3339(row.recorded_at),
+            recorded_by: row.recorded_by,
+            photo: row.photo_digest,
+        }
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_postings, record_posting, show_photo);
+}
+
+/// List the posting records of a frozen notice.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings",
+    tag = "notices", operation_id = "postings", params(NoticePath, PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<Posting>))))]
+fn list_postings(call: Call, path: PathParams<NoticePath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let notice = notices::load(ctx, &poll, &path.notice)?;
+        let items = notices::list_postings(ctx, &notice, &after, limit)?;
+        reply::json(200, &Page::new(items, limit, |row| [row.id.clone()], Posting::from))
+    })
+}
+
+/// Record that a frozen notice is posted or is no longer there.
+///
+/// The body is the photo: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed. A posting record cannot be
+/// changed. Only the preparatory group, supervisors and canvassers may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings",
+    tag = "notices", operation_id = "post", params(NoticePath, ObservationQuery),
+    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The photo"),
+    responses((status = 201, description = "Recorded", body = Posting)))]
+async fn record_posting(
+    call: Call,
+    path: PathParams<NoticePath>,
+    query: QueryParams<ObservationQuery>,
+    payload: Payload,
+) -> Answer {
+    let (path_copy, now) = (path.clone(), call.service().now());
+    call.query_signed_in_value(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, Right::PostNotices)?;
+        let poll = polls::load(ctx, &access, &path_copy.poll)?;
+        Ok(notices::load(ctx, &poll, &path_copy.notice).map(drop)?)
+    })
+    .await?;
+    let invalid_field = |field| call.problem(Refusal::Field { field, reason: FieldFault::Unknown }.into());
+    let at = query.at.as_deref().map_or(Some(now), parse_rfc3339).ok_or_else(|| invalid_field("at"))?;
+    let status = query.seen.as_deref().and_then(Seen::of).ok_or_else(|| invalid_field("seen"))?;
+    let ObservationQuery { place, at: raw_time, .. } = query.into_inner();
+    let place = place.ok_or_else(|| invalid_field("place"))?;
+    let photo = call.receive_upload(payload, files::Kind::Posting, Uploader::Staff).await?;
+    let request_bytes = Bytes::from(format!("{place}|{}|{}|{}", status.word(), raw_time.unwrap_or_default(), photo.digest()));
+    call.write_signed_in(request_bytes, move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::PostNotices)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let notice = notices::load(ctx, &poll, &path.notice)?;
+        let observation = notices::PostingCheck { place: place.clone(), seen: status, at };
+        reply::json(201, &Posting::from(notices::record_posting_check(ctx, &access, &notice, observation, &photo)?))
+    })
+    .await
+}
+
+/// Get the photo of a posting record.
+///
+/// The access is recorded in the audit log.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/notices/{notice}/postings/{posting}/photo",
+    tag = "notices", params(PostingPath),
+    responses((status = 200, description = "The photo", body = Vec<u8>, content_type = "image/jpeg")))]
+async fn show_photo(call: Call, path: PathParams<PostingPath>) -> Answer {
+    let pending = call.write_signed_in_value(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::PostNotices)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let notice = notices::load(ctx, &poll, &path.notice)?;
+        Ok::<_, Failure>(notices::open_photo(ctx, &access, &notice, &path.posting)?)
+    });
+    let (media, bytes) = pending.await?;
+    Ok(HttpResponse::Ok()
+        .content_type(media.as_str())
+        .insert_header((header::CONTENT_DISPOSITION, "inline"))
+        .body(bytes.to_vec()))
+}

@@ -1,0 +1,199 @@
+//! Preparation of the voting: trustees, voters, credentials, slips and deliveries. Creating `opening.json` locks this setup.
+
+mod deliveries;
+mod slips;
+mod trustee;
+mod trustees;
+mod voters;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::background::counting::readers;
+use yepiao_api::http::reply;
+use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
+use yepiao_api::{Answer, Body, Call, PathParams, PendingAnswer, PollPath, Result, Router, add_routes};
+use yepiao_crypto::hash::Digest;
+use yepiao_flows::accounts::access;
+use yepiao_flows::voting::opening::schedule;
+use yepiao_flows::voting::{opening, polls};
+use yepiao_flows::{Error, Right};
+use yepiao_store::voting::opening::Opening as Row;
+use yepiao_store::voting::timer::TimerAction;
+
+/// The chair's settings for opening the voting.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewOpening {
+    /// The latest time to which the voting may be extended. If omitted, it cannot be extended.
+    #[schema(format = DateTime, max_length = 40, nullable = false)]
+    extend_until: Option<String>,
+    /// Independent parties that are to cosign the public log. The service collects no cosignatures, so the audit of its record
+    /// remarks on each party that is named here.
+    #[serde(default)]
+    #[schema(max_items = 8)]
+    cosigners: Vec<NewCosigner>,
+}
+
+/// A cosigner who monitors the log and signs in the C2SP cosignature/v1 format.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewCosigner {
+    /// The cosigner's name: a URL without its scheme.
+    #[schema(min_length = 1, max_length = 200, example = "jiedao.example.cn/w1")]
+    name: String,
+    /// Ed25519 public key in base64.
+    #[schema(max_length = 100)]
+    key: String,
+}
+
+/// The data that is locked before the voting starts (`opening.json`). Its files are public.
+#[derive(Serialize, ToSchema)]
+#[schema(as = OpeningShown)]
+struct OpeningView {
+    /// SHA-256 of `opening.json`, hexadecimal.
+    digest: String,
+    /// The election's fingerprint φ.
+    phi: String,
+    #[schema(format = DateTime)]
+    prepared_at: String,
+    /// The scheduled times at which the poll automatically opens, closes and becomes final.
+    due: Vec<ScheduledStep>,
+}
+
+/// A poll step that the service runs automatically at a scheduled time.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Due)]
+struct ScheduledStep {
+    action: TimerAction,
+    #[schema(format = DateTime)]
+    at: String,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    done_at: Option<String>,
+    /// The error code, if the step failed at its scheduled time.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    refused: Option<String>,
+}
+
+/// A request to extend the voting, with the new end time.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewEnd {
+    #[schema(format = DateTime, max_length = 40)]
+    until: String,
+}
+
+/// The time at which the voting ends.
+#[derive(Serialize, ToSchema)]
+#[schema(as = EndShown)]
+struct VotingEnd {
+    #[schema(format = DateTime)]
+    ends: String,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, prepare_opening, show_opening, extend_voting, download_file);
+    trustees::routes(router);
+    trustee::routes(router);
+    voters::routes(router);
+    slips::routes(router);
+    deliveries::routes(router);
+}
+
+fn opening_reply(status: u16, row: &Row, timers: Vec<schedule::Timer>) -> Result<yepiao_flows::accounts::idempotency::Reply> {
+    let to_step = |timer: schedule::Timer| ScheduledStep {
+        action: timer.action,
+        at: to_rfc3339(timer.due_at),
+        done_at: timer.done_at.map(to_rfc3339),
+        refused: timer.refused,
+    };
+    let view = OpeningView {
+        digest: Digest::of(row.opening.as_bytes()).to_string(),
+        phi: row.phi.clone(),
+        prepared_at: to_rfc3339(row.prepared_at),
+        due: timers.into_iter().map(to_step).collect(),
+    };
+    reply::json(status, &view)
+}
+
+/// Prepare the opening.
+///
+/// This locks all decisions made before the voting. Only the chair may do this, and only once. The poll then opens automatically
+/// at the announced time, if the posting records show that the meeting notice was posted for long enough.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/opening",
+    tag = "opening", operation_id = "prepare", params(PollPath), request_body = NewOpening,
+    responses((status = 201, description = "Prepared", body = OpeningView)))]
+fn prepare_opening(call: Call, path: PathParams<PollPath>, body: Body<NewOpening>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        polls::load(ctx, &access, &path.poll)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        let NewOpening { extend_until, cosigners } = body.read()?;
+        let options = opening::OpeningOptions {
+            host: service.host(),
+            extend_until: extend_until.map(|until| parse_time_field("extend_until", &until)).transpose()?,
+            cosigners: cosigners.into_iter().map(|cosigner| (cosigner.name, cosigner.key)).collect(),
+        };
+        let row = opening::prepare(ctx, &access, &poll, &options)?;
+        opening_reply(201, &row, schedule::list_timers(ctx, &path.poll)?)
+    })
+}
+
+/// Get the opening and the times at which the poll opens and closes.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/opening",
+    tag = "opening", operation_id = "show", params(PollPath), responses((status = 200, description = "The opening", body = OpeningView)))]
+fn show_opening(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        polls::load(ctx, &access, &path.poll)?;
+        let row = opening::find_opening_row(ctx, &path.poll)?.ok_or(Error::NotFound)?;
+        opening_reply(200, &row, schedule::list_timers(ctx, &path.poll)?)
+    })
+}
+
+/// Extend the voting (延期).
+///
+/// The chair may do this once, before the voting ends, up to the limit set in the opening. It is recorded in the public log.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/extend",
+    tag = "opening", operation_id = "extend", params(PollPath, ("If-Match" = String, Header, description = "The poll's ETag read last")),
+    request_body = NewEnd, responses((status = 200, description = "Extended", body = VotingEnd)))]
+fn extend_voting(call: Call, path: PathParams<PollPath>, body: Body<NewEnd>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        polls::load(ctx, &access, &path.poll)?;
+        let mut poll = polls::lock_at_version(ctx, &access, &path.poll, version?)?;
+        let until = parse_time_field("until", &body.read()?.until)?;
+        schedule::extend_voting(ctx, &access, &mut poll, until)?;
+        reply::json(200, &VotingEnd { ends: to_rfc3339(until) })
+    })
+}
+
+/// Path parameters of one of the opening's files.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct OpeningFilePath {
+    /// The poll's id.
+    poll: String,
+    /// `opening.json`, `election.json`, `trustees.json`, `people.json` or `area.json`.
+    file: String,
+}
+
+/// Download one of the files that were locked before the voting in a public poll.
+///
+/// The exact bytes are returned, and they never change. `people.json` and `area.json` list every voter, and are public only while
+/// the election record is public.
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/opening/{file}",
+    tag = "public", operation_id = "file", security(()), params(OpeningFilePath),
+    responses((status = 200, description = "The file", body = Object, headers(("ETag" = String)))))]
+async fn download_file(call: Call, path: PathParams<OpeningFilePath>) -> Answer {
+    let is_public = match ["people.json", "area.json"].into_iter().find(|list| *list == path.file) {
+        Some(list) => readers::authorize_download(&call, &path.poll, list).await?,
+        None => true,
+    };
+    call.query_anonymous(move |ctx| {
+        polls::load_public(ctx, &path.poll)?;
+        let response = reply::raw(opening::file(ctx, &path.poll, &path.file)?.ok_or(Error::NotFound)?);
+        Ok(if is_public { reply::with_one_minute_cache(response) } else { response })
+    })
+    .await
+}

@@ -1,0 +1,190 @@
+//! Trustees (计票受托人): their appointment, and the public state of the key ceremony.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::state::service::Service;
+use yepiao_api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, PublicPollPath, Result, Router, add_routes};
+use yepiao_crypto::hash::Digest;
+use yepiao_flows::accounts::access;
+use yepiao_flows::voting::opening::trustees::{self, CeremonyState, Link};
+use yepiao_flows::voting::polls;
+use yepiao_flows::{Error, Right};
+
+/// The trustees to appoint for a poll.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewTrustees {
+    /// Names of the trustees who hold an individual key. All of them are needed for the count.
+    #[serde(default)]
+    #[schema(max_items = 32)]
+    singles: Vec<String>,
+    /// Names of the holders of the joint key.
+    #[serde(default)]
+    #[schema(max_items = 32)]
+    members: Vec<String>,
+    /// How many holders of the joint key are needed to decrypt: more than half, but not all. Use 0 if there is no joint key.
+    #[serde(default)]
+    threshold: u32,
+    /// Whether to discard messages that trustees have already submitted.
+    #[serde(default)]
+    anew: bool,
+}
+
+/// The trustees' new links. They are shown only once.
+#[derive(Serialize, ToSchema)]
+struct TrusteeLinks {
+    links: Vec<TrusteeLink>,
+}
+
+/// A trustee's link. Whoever has it can act as this trustee.
+#[derive(Serialize, ToSchema)]
+struct TrusteeLink {
+    /// The trustee's number, from 1.
+    place: i64,
+    name: String,
+    link: String,
+}
+
+/// The trustees of a poll and the state of their key ceremony. This data is public.
+#[derive(Serialize, ToSchema)]
+pub(super) struct TrusteeTable {
+    /// How many holders of the joint key are needed to decrypt the totals.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    threshold: Option<i64>,
+    trustees: Vec<TrusteeSeat>,
+    messages: Vec<TrusteeMessage>,
+    /// The content of `trustees.json`. Missing until the key is complete.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    list: Option<String>,
+    /// SHA-256 of `trustees.json`, hexadecimal.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    digest: Option<String>,
+}
+
+/// A trustee.
+#[derive(Serialize, ToSchema)]
+struct TrusteeSeat {
+    /// The trustee's number, from 1.
+    place: i64,
+    name: String,
+    /// The trustee's number among the joint key's holders, from 1. Missing for a trustee with an individual key.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    member: Option<i64>,
+}
+
+/// A message from a trustee's program.
+#[derive(Serialize, ToSchema)]
+struct TrusteeMessage {
+    /// The ceremony step: 1 (public key or certificate), 2 (polynomial) or 3 (the member's part of the joint key).
+    step: i64,
+    place: i64,
+    /// The exact text of the message.
+    message: String,
+}
+
+impl From<CeremonyState> for TrusteeTable {
+    fn from(state: CeremonyState) -> Self {
+        let to_seat = |seat: yepiao_store::voting::trustee::TrusteeRow| TrusteeSeat {
+            place: seat.place,
+            name: seat.name,
+            member: seat.member,
+        };
+        let message = |message: yepiao_store::voting::trustee::Message| TrusteeMessage {
+            step: message.step,
+            place: message.place,
+            message: message.message,
+        };
+        Self {
+            threshold: state.ceremony.threshold,
+            digest: state.ceremony.list.as_ref().map(|list| Digest::of(list.as_bytes()).to_string()),
+            list: state.ceremony.list,
+            trustees: state.seats.into_iter().map(to_seat).collect(),
+            messages: state.messages.into_iter().map(message).collect(),
+        }
+    }
+}
+
+/// Path parameters of a trustee.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct TrusteePath {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// The trustee's number, from 1.
+    place: i64,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, name_trustees, show_trustees, replace_link, list_trustees);
+}
+
+fn to_trustee_link(service: &Service, link: Link) -> TrusteeLink {
+    TrusteeLink { place: link.seat.place, name: link.seat.name, link: service.trustee_link(&link.secret).to_string() }
+}
+
+fn load_ceremony(ctx: &mut yepiao_flows::Context<'_>, poll: &str) -> Result<TrusteeTable> {
+    Ok(trustees::load_ceremony_state(ctx, poll)?.ok_or(Error::NotFound)?.into())
+}
+
+/// Appoint the trustees and create a link for each.
+///
+/// Only the chair may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/trustees",
+    tag = "trustees", operation_id = "name", params(PollPath), request_body = NewTrustees,
+    responses((status = 201, description = "Named; the links are shown once", body = TrusteeLinks)))]
+fn name_trustees(call: Call, path: PathParams<PollPath>, body: Body<NewTrustees>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        polls::load(ctx, &access, &path.poll)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        let NewTrustees { singles, members, threshold, anew: restart } = body.read()?;
+        let links = trustees::appoint(
+            ctx,
+            &access,
+            &poll,
+            &trustees::TrusteeNames { single_key_holders: singles, members, threshold, restart },
+        )?;
+        let links = links.into_iter().map(|link| to_trustee_link(&service, link)).collect();
+        reply::json(201, &TrusteeLinks { links })
+    })
+}
+
+/// Get the trustees and the state of their key ceremony.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/trustees",
+    tag = "trustees", operation_id = "show", params(PollPath), responses((status = 200, description = "The trustees", body = TrusteeTable)))]
+fn show_trustees(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        polls::load(ctx, &access, &path.poll)?;
+        reply::json(200, &load_ceremony(ctx, &path.poll)?)
+    })
+}
+
+/// Create a new link for a trustee.
+///
+/// The previous link stops working. Only the chair may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/trustees/{place}/link",
+    tag = "trustees", operation_id = "relink", params(TrusteePath), responses((status = 201, description = "The link", body = TrusteeLink)))]
+fn replace_link(call: Call, path: PathParams<TrusteePath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let link = trustees::renew_link(ctx, &access, &poll, path.place)?;
+        reply::json(201, &to_trustee_link(&service, link))
+    })
+}
+
+/// Get the trustees of a public poll and the state of their key ceremony.
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/trustees",
+    tag = "public", operation_id = "holders", security(()), params(PublicPollPath),
+    responses((status = 200, description = "The trustees", body = TrusteeTable, headers(("ETag" = String)))))]
+fn list_trustees(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        polls::load_public(ctx, &path.poll)?;
+        Ok(reply::with_one_minute_cache(reply::json(200, &load_ceremony(ctx, &path.poll)?)?))
+    })
+}

@@ -1,0 +1,145 @@
+//! The sealing (封箱) and opening (开箱) of ballot boxes.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
+use yepiao_api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes};
+use yepiao_flows::Right;
+use yepiao_flows::accounts::access;
+use yepiao_flows::voting::paper::{boxes, offline, seals};
+use yepiao_flows::voting::{documents, polls};
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_boxes, confirm_box, record_box_opening);
+}
+
+/// A record of the opening of ballot boxes. Its photos are in `…/documents/boxes`.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct BoxOpening {
+    #[schema(format = DateTime)]
+    opened_at: String,
+    #[schema(max_length = 100)]
+    place: String,
+    /// A description of the boxes that were opened.
+    #[schema(max_length = 200)]
+    boxes: String,
+    #[schema(min_items = 2, max_items = 20)]
+    witnesses: Vec<String>,
+    seals_intact: bool,
+    /// A remark about the opening. It may be empty only if the seals were intact.
+    #[schema(max_length = 1000)]
+    remark: String,
+}
+
+/// The boxes of a poll.
+#[derive(Serialize, ToSchema)]
+struct Boxes {
+    openings: Vec<BoxOpening>,
+    /// Whether envelopes can still be recorded after the voting. This is no longer possible once the first box is opened.
+    takes_entries: bool,
+    /// Whether some boxes are emptied only after the voting. This is the case if papers were issued with `boxes: true`.
+    emptied_afterwards: bool,
+    /// The boxes whose envelopes are recorded after the voting.
+    seals: Vec<BoxSeal>,
+    /// The number of photos of the opening. The filing needs at least one if envelopes came back.
+    photos: usize,
+}
+
+/// The details of a sealed box, as entered by a teller.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewBoxSeal {
+    /// The box's name. Published in the record.
+    #[serde(rename = "box")]
+    #[schema(min_length = 1, max_length = 64, example = "北门活动室")]
+    name: String,
+    /// When the box was sealed. Must not be after the end of the voting.
+    #[schema(format = DateTime)]
+    sealed_at: String,
+    /// The number of envelopes in the box. At most this many envelopes from the box can be counted.
+    #[schema(minimum = 1, maximum = 4_294_967_295_u32)]
+    envelopes: u32,
+}
+
+/// A sealed box.
+#[derive(Serialize, ToSchema)]
+struct BoxSeal {
+    #[serde(rename = "box")]
+    name: String,
+    #[schema(format = DateTime)]
+    sealed_at: String,
+    /// The number of envelopes in the box.
+    envelopes: u32,
+    /// The tellers who recorded the sealing of this box. The box is confirmed once two tellers have done so.
+    tellers: Vec<String>,
+    /// The number of the box's envelopes that were recorded as valid so far.
+    valid: usize,
+}
+
+impl From<seals::SealedBox> for BoxSeal {
+    fn from(sealed_box: seals::SealedBox) -> Self {
+        let (tellers, valid) = (sealed_box.tellers(), sealed_box.valid_count);
+        let seals::BoxSeal { name, sealed_at, envelopes } = sealed_box.seal;
+        Self { name, sealed_at: to_rfc3339(sealed_at), envelopes, tellers, valid }
+    }
+}
+
+/// List the openings of the ballot boxes, with their times and witnesses.
+///
+/// Canvassers have no access.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
+    tag = "papers", params(PollPath), responses((status = 200, description = "The openings", body = Boxes)))]
+fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let openings = boxes::list(ctx, &poll)?.into_iter().map(|opening| {
+            let boxes::BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } = opening.content;
+            BoxOpening { opened_at: to_rfc3339(opened_at), place, boxes, witnesses, seals_intact, remark }
+        });
+        let boxes = Boxes {
+            openings: openings.collect(),
+            takes_entries: offline::envelope_deadline(ctx, &poll)?.is_some(),
+            emptied_afterwards: seals::uses_ballot_boxes(ctx, &poll)?,
+            seals: seals::list(ctx, &poll)?.into_iter().map(BoxSeal::from).collect(),
+            photos: documents::list(ctx, &poll, documents::BALLOT_BOX_FOLDER)?.len(),
+        };
+        reply::json(200, &boxes)
+    })
+}
+
+/// Confirm when a box was sealed.
+///
+/// The poll's tellers may do this after the voting, while the count is waiting for envelopes. Once two tellers have entered the
+/// same details, the box's envelopes can be recorded with `…/papers/return`. Until then, entering different details replaces the
+/// earlier ones.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals",
+    tag = "papers", params(PollPath), request_body = NewBoxSeal, responses((status = 204, description = "Recorded")))]
+fn confirm_box(call: Call, path: PathParams<PollPath>, body: Body<NewBoxSeal>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        let NewBoxSeal { name, sealed_at, envelopes } = body.read()?;
+        let sealed_at = parse_time_field("sealed_at", &sealed_at)?;
+        seals::confirm(ctx, &access, &poll, &seals::BoxSeal { name, sealed_at, envelopes })?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Record the opening of ballot boxes.
+///
+/// The poll's tellers may do this after the voting. It cannot be changed, and no envelope can be recorded afterwards.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
+    tag = "papers", params(PollPath), request_body = BoxOpening, responses((status = 204, description = "Recorded")))]
+fn record_box_opening(call: Call, path: PathParams<PollPath>, body: Body<BoxOpening>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        let BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } = body.read()?;
+        let opened_at = parse_time_field("opened_at", &opened_at)?;
+        boxes::record(ctx, &access, &poll, &boxes::BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark })?;
+        Ok(reply::no_content())
+    })
+}

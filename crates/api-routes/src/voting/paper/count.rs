@@ -1,0 +1,403 @@
+//! Counting paper ballots: two tellers count separately, then both sign the sheet.
+
+use std::collections::BTreeMap;
+
+use actix_web::HttpResponse;
+use actix_web::http::header;
+use actix_web::web::{Bytes, Payload};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_api::http::reply;
+use yepiao_api::render::print::count_sheet::html;
+use yepiao_api::render::print::frame::Frame;
+use yepiao_api::state::uploads::Uploader;
+use yepiao_api::{Answer, Call, Failure, PathParams, PendingAnswer, PollPath, Router, add_routes, to_rfc3339};
+use yepiao_election::paper::{Pile, QuestionTotals, Serials, Teller};
+use yepiao_election::weight::Weight;
+use yepiao_flows::Right;
+use yepiao_flows::accounts::access;
+use yepiao_flows::accounts::audit::{self, Action};
+use yepiao_flows::base::files;
+use yepiao_flows::voting::{paper, polls};
+
+/// The state of a poll's paper ballots.
+#[derive(Serialize, ToSchema)]
+struct Papers {
+    balance: PaperBalance,
+    /// The number of invalid returned papers for each reason.
+    reasons: BTreeMap<String, u64>,
+    /// The current round of counting, from 1.
+    round: i64,
+    /// The tellers who have entered totals in this round. The totals stay hidden until both tellers agree.
+    entered: Vec<PaperTeller>,
+    /// JSON pointers into `questions` that show where the two tellers' entries differed in the previous round.
+    #[schema(example = json!(["/0/options/1/area"]))]
+    differences: Vec<String>,
+    /// Whether two tellers agree on the totals.
+    agreed: bool,
+    /// SHA-256 of the scan of the signed sheet, hexadecimal.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    scan: Option<String>,
+    /// When the sheet was sealed.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    sealed_at: Option<String>,
+    /// The restarts of the count that happened after two tellers had agreed on the totals.
+    begun_anew: Vec<PaperRestart>,
+    /// Whether so few people voted on paper that the totals may reveal a choice.
+    shows_choices: bool,
+}
+
+/// A restart of the count before its sheet was sealed.
+#[derive(Serialize, ToSchema)]
+struct PaperRestart {
+    #[schema(format = DateTime)]
+    at: String,
+    /// The teller who restarted the count.
+    by: String,
+    reason: String,
+}
+
+impl From<paper::CountRestart> for PaperRestart {
+    fn from(restart: paper::CountRestart) -> Self {
+        Self { at: to_rfc3339(restart.at), by: restart.by, reason: restart.reason }
+    }
+}
+
+/// The reason for restarting a count.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewPaperRestart {
+    #[schema(min_length = 1, max_length = 200, example = "计票人王芳住院，不能签字")]
+    reason: String,
+}
+
+impl From<paper::PaperProgress> for Papers {
+    fn from(state: paper::PaperProgress) -> Self {
+        Self {
+            balance: state.serials.into(),
+            reasons: state.reasons,
+            round: state.round,
+            entered: state.tellers.into_iter().map(PaperTeller::from).collect(),
+            differences: state.differences,
+            begun_anew: state.restarts.into_iter().map(PaperRestart::from).collect(),
+            agreed: state.agreed,
+            scan: state.scan,
+            sealed_at: state.sealed_at.map(to_rfc3339),
+            shows_choices: state.may_reveal_choices,
+        }
+    }
+}
+
+/// The number of papers by state: printed = issued + unused, issued = returned + outstanding, returned = valid + void +
+/// duplicate.
+#[derive(Serialize, ToSchema)]
+struct PaperBalance {
+    printed: u64,
+    issued: u64,
+    unused: u64,
+    returned: u64,
+    outstanding: u64,
+    valid: u64,
+    void: u64,
+    duplicate: u64,
+}
+
+impl From<Serials> for PaperBalance {
+    fn from(serials: Serials) -> Self {
+        let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } = serials;
+        Self { printed, issued, unused, returned, outstanding, valid, void, duplicate }
+    }
+}
+
+/// A teller who has counted the paper ballots.
+#[derive(Serialize, ToSchema)]
+struct PaperTeller {
+    name: String,
+    #[schema(format = DateTime)]
+    entered: String,
+}
+
+impl From<Teller> for PaperTeller {
+    fn from(teller: Teller) -> Self {
+        Self { name: teller.name, entered: to_rfc3339(i64::try_from(teller.entered).unwrap_or(i64::MAX)) }
+    }
+}
+
+/// The totals of one teller.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PaperTally {
+    pile: PaperPile,
+    /// The totals for each question, in the election's order.
+    #[schema(max_items = 200)]
+    questions: Vec<PaperQuestionTotals>,
+}
+
+/// The number of paper ballots of each kind that the teller counted by hand.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PaperPile {
+    /// Papers that were printed but not issued.
+    unused: u64,
+    /// The number of valid envelopes. These envelopes were opened.
+    valid: u64,
+    void: u64,
+    /// The number of duplicate envelopes. They are not opened.
+    duplicate: u64,
+}
+
+/// The totals for a question.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = PaperCounted)]
+struct PaperQuestionTotals {
+    /// Votes for each answer, in order.
+    #[schema(max_items = 200)]
+    options: Vec<PaperWeight>,
+    /// Papers with a valid answer, including abstentions (弃权).
+    valid: PaperWeight,
+    /// Papers without an answer.
+    blank: PaperWeight,
+    /// Papers with an invalid answer.
+    invalid: PaperWeight,
+}
+
+/// A number of people and their area in 0.01 m².
+#[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PaperWeight {
+    people: u64,
+    area: u64,
+}
+
+impl From<PaperWeight> for Weight {
+    fn from(weight: PaperWeight) -> Self {
+        Self { people: weight.people, area: weight.area }
+    }
+}
+
+impl From<Weight> for PaperWeight {
+    fn from(weight: Weight) -> Self {
+        Self { people: weight.people, area: weight.area }
+    }
+}
+
+impl From<PaperQuestionTotals> for QuestionTotals {
+    fn from(totals: PaperQuestionTotals) -> Self {
+        Self {
+            options: totals.options.into_iter().map(Weight::from).collect(),
+            valid: totals.valid.into(),
+            blank: totals.blank.into(),
+            invalid: totals.invalid.into(),
+        }
+    }
+}
+
+impl From<QuestionTotals> for PaperQuestionTotals {
+    fn from(totals: QuestionTotals) -> Self {
+        Self {
+            options: totals.options.into_iter().map(PaperWeight::from).collect(),
+            valid: totals.valid.into(),
+            blank: totals.blank.into(),
+            invalid: totals.invalid.into(),
+        }
+    }
+}
+
+/// The totals on which two tellers agree.
+#[derive(Serialize, ToSchema)]
+struct PaperTotals {
+    balance: PaperBalance,
+    tellers: Vec<PaperTeller>,
+    questions: Vec<PaperQuestionTotals>,
+}
+
+/// Identifies the scan of the count sheet by its digest.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct PaperScan {
+    /// SHA-256 of the scan, hexadecimal.
+    #[schema(max_length = 64)]
+    scan: String,
+}
+
+/// A sealed sheet.
+#[derive(Serialize, ToSchema)]
+#[schema(as = PaperSealed)]
+struct SealedSheet {
+    /// The hexadecimal SHA-256 of `paper.json`, as recorded in the public log.
+    sheet: String,
+}
+
+/// The areas printed on the valid papers.
+#[derive(Serialize, ToSchema)]
+struct PaperAreas {
+    /// The area on each paper in 0.01 m², in ascending order.
+    areas: Vec<u64>,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_areas);
+    add_routes!(router, show_papers, submit_totals, show_totals, print_sheet, upload_scan, show_scan, seal_count, begin_anew);
+}
+
+/// Get the state of a poll's paper ballots.
+///
+/// Shows the number of papers in each state and the progress of the count, but never the totals. Canvassers have no access.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers",
+    tag = "papers", operation_id = "show", params(PollPath), responses((status = 200, description = "The papers", body = Papers)))]
+fn show_papers(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        reply::json(200, &Papers::from(paper::state(ctx, &poll)?))
+    })
+}
+
+/// List the areas of the valid papers.
+///
+/// A client can use the list to check each area that is typed in. Only the poll's tellers may get it, during the paper count.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/areas",
+    tag = "papers", params(PollPath), responses((status = 200, description = "The areas", body = PaperAreas)))]
+fn list_areas(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        reply::json(200, &PaperAreas { areas: paper::list_areas(ctx, &access, &poll)? })
+    })
+}
+
+/// Enter a teller's totals.
+///
+/// Totals are entered after the voting, by people and by area. If the two tellers' totals differ, the tellers see which entries
+/// differ and count again. Only the poll's tellers may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/tally",
+    tag = "papers", operation_id = "tally", params(PollPath), request_body = PaperTally,
+    responses((status = 200, description = "Entered", body = Papers)))]
+fn submit_totals(call: Call, path: PathParams<PollPath>, body: Body<PaperTally, LARGE_BODY_LIMIT>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        polls::load(ctx, &access, &path.poll)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        let PaperTally { pile: PaperPile { unused, valid, void, duplicate }, questions } = body.read()?;
+        let pile = Pile { unused, valid, void, duplicate };
+        let tally = paper::Tally { pile, questions: questions.into_iter().map(QuestionTotals::from).collect() };
+        reply::json(200, &Papers::from(paper::submit_tally(ctx, &access, &poll, &tally)?))
+    })
+}
+
+/// Get the totals on which both tellers agree.
+///
+/// The totals are printed on the count sheet, which the tellers sign by hand. Canvassers have no access.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/totals",
+    tag = "papers", operation_id = "totals", params(PollPath), responses((status = 200, description = "The totals", body = PaperTotals)))]
+fn show_totals(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let totals = paper::totals(ctx, &poll)?;
+        let view = PaperTotals {
+            balance: totals.serials.into(),
+            tellers: totals.tellers.into_iter().map(PaperTeller::from).collect(),
+            questions: totals.questions.into_iter().map(PaperQuestionTotals::from).collect(),
+        };
+        reply::json(200, &view)
+    })
+}
+
+/// Get the count sheet as a printable page.
+///
+/// The page has spaces for both tellers' signatures. Canvassers have no access.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/sheet",
+    tag = "papers", params(PollPath),
+    responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
+fn print_sheet(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let paper::SheetData { serials, tellers, ballot_questions, questions } = paper::totals(ctx, &poll)?;
+        let tellers: Vec<String> = tellers.into_iter().map(|teller| teller.name).collect();
+        let frame = Frame::for_poll(ctx, &service, &poll)?;
+        Ok(reply::page(&html(&frame, &tellers, &serials, &ballot_questions, &questions)))
+    })
+}
+
+/// Upload the scan of the signed count sheet.
+///
+/// Send a JPEG, PNG, WebP or PDF of up to 10 MiB. It replaces an earlier scan. Only the two tellers who counted may do this.
+#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/papers/scan",
+    tag = "papers", operation_id = "keep_scan", params(PollPath),
+    request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The scan"),
+    responses((status = 200, description = "The stored scan", body = PaperScan)))]
+async fn upload_scan(call: Call, path: PathParams<PollPath>, payload: Payload) -> Answer {
+    let path_copy = path.clone();
+    call.query_signed_in_value(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, Right::HandlePapers)?;
+        Ok(polls::load(ctx, &access, &path_copy.poll).map(drop)?)
+    })
+    .await?;
+    let scan = call.receive_upload(payload, files::Kind::PaperSheet, Uploader::Staff).await?;
+    call.write_signed_in(Bytes::from(scan.digest()), move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        polls::load(ctx, &access, &path.poll)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        reply::json(200, &PaperScan { scan: paper::save_scan(ctx, &access, &poll, &scan)? })
+    })
+    .await
+}
+
+/// Download the scan of the count sheet.
+///
+/// The download is recorded in the audit log. Canvassers have no access.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/papers/scan",
+    tag = "papers", params(PollPath),
+    responses((status = 200, description = "The scan", content((Vec<u8> = "image/jpeg"), (Vec<u8> = "image/png"), (Vec<u8> = "image/webp"), (Vec<u8> = "application/pdf")))))]
+async fn show_scan(call: Call, path: PathParams<PollPath>) -> Answer {
+    let pending = call.write_signed_in_value(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let scan = paper::scan(ctx, &poll)?;
+        audit::record_in_community(ctx, &access, Action::LookedAtPaperSheet, &path.poll, &[])?;
+        Ok::<_, Failure>(scan)
+    });
+    let (media, bytes) = pending.await?;
+    let mut response = HttpResponse::Ok();
+    // PDF files are stored unchanged. These headers stop any script in them from running under this service's origin.
+    response.insert_header((header::CONTENT_DISPOSITION, "attachment; filename=\"paper-sheet\""));
+    response.insert_header((header::CONTENT_SECURITY_POLICY, "sandbox; default-src 'none'; frame-ancestors 'none'"));
+    Ok(response.content_type(media.as_str()).body(bytes.to_vec()))
+}
+
+/// Seal the count sheet.
+///
+/// The service signs the sheet with the poll's key and records it in the public log. One teller uploads the scan of the sheet.
+/// The other teller checks the scan and then calls this route.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/seal",
+    tag = "papers", operation_id = "seal", params(PollPath), request_body = PaperScan,
+    responses((status = 200, description = "Sealed", body = SealedSheet)))]
+fn seal_count(call: Call, path: PathParams<PollPath>, body: Body<PaperScan>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        polls::load(ctx, &access, &path.poll)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        let sheet = paper::seal(ctx, &access, &poll, &body.read()?.scan)?;
+        reply::json(200, &SealedSheet { sheet: sheet.to_string() })
+    })
+}
+
+/// Restart the count of the papers.
+///
+/// Use this if two tellers agreed on the totals but one of them cannot confirm the sheet. Any two tellers then count again. The
+/// poll's tellers may do this until the sheet is sealed. The reason is stored with the count.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/papers/begin-anew",
+    tag = "papers", operation_id = "begin_anew", params(PollPath), request_body = NewPaperRestart,
+    responses((status = 200, description = "The papers, to be counted again", body = Papers)))]
+fn begin_anew(call: Call, path: PathParams<PollPath>, body: Body<NewPaperRestart>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        reply::json(200, &Papers::from(paper::restart_count(ctx, &access, &poll, &body.read()?.reason)?))
+    })
+}

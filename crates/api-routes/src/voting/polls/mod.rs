@@ -1,0 +1,278 @@
+//! Staff routes for polls (表决): editing the questions and changing the state.
+
+mod contact;
+mod next_vote;
+mod objections;
+mod own_objections;
+mod preview;
+mod public;
+mod reasons;
+mod restart;
+mod revote;
+mod rules;
+mod staff;
+mod steps;
+mod tie_lot;
+mod timeline;
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_api::http::reply;
+use yepiao_api::views::agenda::{Annex, ExtentPart, NewOffer, convert_all};
+use yepiao_api::views::polls::{ElectionScope, Poll, poll_reply};
+use yepiao_api::{
+    Call, Code, CommunityPath, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Result, Router, add_routes,
+    parse_cursor_key,
+};
+use yepiao_assembly::convener::Convener;
+use yepiao_assembly::course::Phase;
+use yepiao_election::outcome::Subject;
+use yepiao_election::package::{AgendaMatter, ChoiceItem};
+use yepiao_flows::accounts::access;
+use yepiao_flows::accounts::access::{Caller, CommunityAccess};
+use yepiao_flows::voting::polls;
+use yepiao_flows::{Context, Right};
+
+/// A poll's texts and questions.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = AboutPoll)]
+struct PollBody {
+    /// Who convenes the meeting and signs its notices. If omitted, a poll keeps its convener, a new one gets `preparatory_group`,
+    /// and `…/next` uses the one that it proposes.
+    #[serde(default)]
+    #[schema(nullable = false)]
+    convener: Option<Convener>,
+    /// The poll's title, as printed on the ballot.
+    #[schema(min_length = 1, max_length = 200, example = "湖光小区首次业主大会")]
+    title: String,
+    /// The poll's description. It can be empty.
+    #[serde(default)]
+    #[schema(max_length = 200_000)]
+    text: String,
+    /// The questions, in the order of the ballot.
+    #[schema(max_items = 50)]
+    items: Vec<NewItem>,
+    /// The buildings and stairs that decide alone. Leave it out if the whole estate decides.
+    #[serde(default)]
+    extent: Vec<ExtentPart>,
+    /// The annexes of the whole poll.
+    #[serde(default)]
+    annexes: Vec<Annex>,
+    /// The id of a petition that was handed in and that this poll answers. Its deadline then shapes the proposed days. If omitted,
+    /// a poll keeps the one that it has.
+    #[serde(default)]
+    petition: Option<String>,
+}
+
+/// A question.
+#[derive(Deserialize, ToSchema)]
+#[serde(tag = "type", rename_all = "snake_case", deny_unknown_fields)]
+enum NewItem {
+    /// The election of a committee. A poll has at most one.
+    Committee {
+        /// The question as printed on the ballot.
+        #[schema(min_length = 1, max_length = 200)]
+        title: String,
+        /// The full text of the question. It can be empty.
+        #[serde(default)]
+        #[schema(max_length = 200_000)]
+        text: String,
+        /// Whether all seats are elected or only vacant ones.
+        scope: ElectionScope,
+        /// Number of seats, within the rule set's limits.
+        #[schema(minimum = 1)]
+        seats: u16,
+        /// Maximum number of alternates (候补).
+        #[serde(default)]
+        alternates: u16,
+    },
+    /// A question on any other matter. The possible answers are 同意, 反对 and 弃权.
+    Matter {
+        /// The subject according to 民法典 278. It determines the majority. One of `rules_of_procedure`, `management_rules`,
+        /// `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
+        #[schema(value_type = String, example = "property_company")]
+        subject: Subject,
+        /// The question as printed on the ballot.
+        #[schema(min_length = 1, max_length = 200)]
+        title: String,
+        /// The full text of the question. It can be empty.
+        #[serde(default)]
+        #[schema(max_length = 200_000)]
+        text: String,
+        /// What the matter costs the owners together, in fen.
+        #[schema(minimum = 1, nullable = false)]
+        amount: Option<u64>,
+        #[serde(default)]
+        annexes: Vec<Annex>,
+    },
+    /// A choice of one of several offers. The possible answers are the offers, 都不同意 and 弃权.
+    Choice {
+        /// The subject according to 民法典 278, as for a matter.
+        #[schema(value_type = String, example = "property_company")]
+        subject: Subject,
+        /// The question as printed on the ballot.
+        #[schema(min_length = 1, max_length = 200)]
+        title: String,
+        /// The full text of the question. It can be empty.
+        #[serde(default)]
+        #[schema(max_length = 200_000)]
+        text: String,
+        /// The headings under which the offers are compared, such as price, services and term.
+        #[serde(default)]
+        #[schema(max_items = 8)]
+        columns: Vec<String>,
+        /// The offers; an announcement needs at least two. Their order on the ballot is drawn by lot at the announcement.
+        #[schema(max_items = 9)]
+        offers: Vec<NewOffer>,
+        #[serde(default)]
+        annexes: Vec<Annex>,
+    },
+}
+
+impl From<NewItem> for polls::NewItem {
+    fn from(item: NewItem) -> Self {
+        match item {
+            NewItem::Committee { title, text, scope, seats, alternates } => {
+                Self::Committee { title, text, scope: scope.into(), seats, alternates }
+            }
+            NewItem::Matter { subject, title, text, amount, annexes } => {
+                Self::Matter(AgendaMatter { subject, title, text, amount, annexes: convert_all(annexes) })
+            }
+            NewItem::Choice { subject, title, text, columns, offers, annexes } => {
+                let (offers, annexes) = (convert_all(offers), convert_all(annexes));
+                Self::Choice(ChoiceItem { subject, title, text, annexes, columns, offers })
+            }
+        }
+    }
+}
+
+impl From<PollBody> for polls::PollContent {
+    fn from(PollBody { convener, title, text, items, extent, annexes, petition }: PollBody) -> Self {
+        let (items, extent, annexes) = (convert_all(items), convert_all(extent), convert_all(annexes));
+        Self { convener, title, text, items, extent, annexes, petition }
+    }
+}
+
+/// An entry in the list of polls.
+#[derive(Serialize, ToSchema)]
+#[schema(as = PollInList)]
+struct PollListItem {
+    id: String,
+    /// The title, followed by the extent if the poll has one.
+    title: String,
+    /// The poll's state.
+    state: Phase,
+    /// Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    never_began: bool,
+    /// Whether the count has left every question undecided.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    decided_nothing: bool,
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(router, list_polls, create_poll, show_poll, update_poll);
+    steps::routes(router);
+    revote::routes(router);
+    restart::routes(router);
+    next_vote::routes(router);
+    tie_lot::routes(router);
+    timeline::routes(router);
+    preview::routes(router);
+    rules::routes(router);
+    contact::routes(router);
+    staff::routes(router);
+    objections::routes(router);
+    own_objections::routes(router);
+    public::routes(router);
+}
+
+/// Checks the caller's permission and locks the poll for an update. Fails if the request's version is out of date.
+fn lock_for_update(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    path: &PollPath,
+    right: Right,
+    version: Result<i64, Code>,
+) -> Result<(CommunityAccess, polls::Poll)> {
+    let access = access::authorize(ctx, caller, &path.community, right)?;
+    polls::load(ctx, &access, &path.poll)?;
+    let poll = polls::lock_at_version(ctx, &access, &path.poll, version?)?;
+    Ok((access, poll))
+}
+
+/// Parses the pagination cursor: the creation time and id of the last poll on the previous page.
+fn parse_cursor(page: &PageQuery) -> Result<(i64, String), Code> {
+    let [at, id] = page.after_key()?;
+    let at = parse_cursor_key(&at, 0)?;
+    Ok((at, id))
+}
+
+fn to_poll_page(items: Vec<polls::Poll>, limit: i64, now: i64) -> Page<PollListItem> {
+    let key = |poll: &polls::Poll| [poll.row.created_at.to_string(), poll.row.id.clone()];
+    Page::new(items, limit, key, |poll| PollListItem {
+        title: poll.title_with_extent(),
+        never_began: poll.has_lapsed(now),
+        decided_nothing: poll.has_decided_nothing(),
+        id: poll.row.id,
+        state: poll.row.state,
+    })
+}
+
+/// List a community's polls.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls",
+    tag = "polls", operation_id = "list", params(CommunityPath, PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<PollListItem>))))]
+fn list_polls(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let (limit, (at, id)) = (page.fetch_limit()?, parse_cursor(&page)?);
+        reply::json(200, &to_poll_page(polls::page(ctx, &access, (at, &id), limit)?, limit, ctx.now))
+    })
+}
+
+/// Create a poll under the community's rule set, with the rules that the estate has saved.
+///
+/// Only the chair and members may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls",
+    tag = "polls", operation_id = "begin", params(CommunityPath), request_body = PollBody,
+    responses((status = 201, description = "A draft", body = Poll, headers(("Location" = String), ("ETag" = String)))))]
+fn create_poll(call: Call, path: PathParams<CommunityPath>, body: Body<PollBody, LARGE_BODY_LIMIT>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let poll = polls::create(ctx, &access, body.read()?.into(), None)?;
+        let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
+        Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
+    })
+}
+
+/// Get a poll.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}",
+    tag = "polls", operation_id = "show", params(PollPath),
+    responses((status = 200, description = "The poll", body = Poll, headers(("ETag" = String)))))]
+fn show_poll(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        poll_reply(200, &polls::load(ctx, &access, &path.poll)?)
+    })
+}
+
+/// Change a poll's texts and questions.
+///
+/// This is possible until the meeting is announced. Only the chair and members may do this.
+#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}",
+    tag = "polls", operation_id = "change", params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")),
+    request_body = PollBody,
+    responses((status = 200, description = "Changed", body = Poll, headers(("ETag" = String)))))]
+fn update_poll(call: Call, path: PathParams<PollPath>, body: Body<PollBody, LARGE_BODY_LIMIT>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Prepare, version)?;
+        polls::update(ctx, &access, &mut poll, body.read()?.into())?;
+        poll_reply(200, &poll)
+    })
+}

@@ -1,0 +1,129 @@
+//! Begins a vote from an earlier one.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_api::http::reply;
+use yepiao_api::views::polls::{Poll, PollContact, poll_reply};
+use yepiao_api::{Call, PathParams, PendingAnswer, PollPath, Result, Router, add_routes};
+use yepiao_assembly::convener::Convener;
+use yepiao_flows::accounts::access::{self, Caller, CommunityAccess};
+use yepiao_flows::accounts::roles::Role;
+use yepiao_flows::voting::{next_vote, polls};
+use yepiao_flows::{Context, Right};
+
+use crate::voting::polls::PollBody;
+use crate::voting::polls::rules::EstateRules;
+
+/// What a vote that begins from a poll takes over.
+#[derive(Serialize, ToSchema)]
+struct Handover {
+    /// The title of the earlier poll.
+    title: String,
+    /// The owners' committee if the estate has one, the residents' committee after its term, otherwise the poll's own convener.
+    convener: Convener,
+    /// Missing if the estate has no roll.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    roll: Option<HandoverRoll>,
+    rules: EstateRules,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    contact: Option<PollContact>,
+    /// Where notices are posted.
+    notice_places: Vec<String>,
+    /// The tellers and canvassers who are appointed again. Empty unless the caller is a chair.
+    staff: Vec<HandoverStaff>,
+    /// Only a proposal: trustees are appointed anew and make new keys.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    trustees: Option<HandoverTrustees>,
+    /// Whether the poll's personal data were erased, and with them its contact, notices and appointments.
+    erased: bool,
+}
+
+/// The estate's newest roll, compared with that of the earlier poll.
+#[derive(Serialize, ToSchema)]
+struct HandoverRoll {
+    /// The id of the newest version.
+    version: String,
+    /// The id of the version that the earlier poll used. Missing if it published none, or if that version was erased.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    since: Option<String>,
+    /// The number of units that differ between the two. `…/roll/versions/{version}/changes?since=` lists them.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    changed_units: Option<usize>,
+}
+
+/// A teller or canvasser.
+#[derive(Serialize, ToSchema)]
+struct HandoverStaff {
+    account: String,
+    name: String,
+    role: Role,
+}
+
+/// The trustees of the earlier poll.
+#[derive(Serialize, ToSchema)]
+struct HandoverTrustees {
+    names: Vec<String>,
+    /// How many of them the count needed.
+    needed: usize,
+}
+
+impl Handover {
+    fn new(last: &polls::Poll, handover: next_vote::Handover) -> Self {
+        let next_vote::Handover { convener, roll, rules, notice_places, staff, trustees, is_erased } = handover;
+        let to_roll = |roll: next_vote::CurrentRoll| {
+            let (since, changed_units) = roll.changed_since.unzip();
+            HandoverRoll { version: roll.version, since, changed_units }
+        };
+        let to_staff = |next_vote::StaffMember { account, name, role }| HandoverStaff { account, name, role };
+        Self {
+            title: last.row.title.clone(),
+            convener,
+            roll: roll.map(to_roll),
+            rules: rules.into(),
+            contact: last.contact.as_ref().map(PollContact::from),
+            notice_places,
+            staff: staff.into_iter().map(to_staff).collect(),
+            trustees: trustees.map(|next_vote::TrusteeProposal { names, needed }| HandoverTrustees { names, needed }),
+            erased: is_erased,
+        }
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_handover, begin_next_vote);
+}
+
+/// Checks that the caller may create polls, and loads the earlier poll even if its personal data were erased.
+fn load_last_poll(ctx: &mut Context<'_>, caller: &Caller, path: &PollPath) -> Result<(CommunityAccess, polls::Poll)> {
+    let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+    let reader = access::authorize(ctx, caller, &path.community, Right::See)?;
+    Ok((access, polls::load(ctx, &reader, &path.poll)?))
+}
+
+/// Get what a vote that begins from this poll would take over.
+///
+/// Only the chair and members may do this.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/next",
+    tag = "polls", params(PollPath), responses((status = 200, description = "The arrangements", body = Handover)))]
+fn show_handover(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let (access, last) = load_last_poll(ctx, caller, &path)?;
+        reply::json(200, &Handover::new(&last, next_vote::load_handover(ctx, &access, &last)?))
+    })
+}
+
+/// Create a poll with the arrangements of this one.
+///
+/// The earlier poll may be in any state and does not change. Only the chair and members may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/next",
+    tag = "polls", params(PollPath), request_body = PollBody,
+    responses((status = 201, description = "A draft", body = Poll, headers(("Location" = String), ("ETag" = String)))))]
+fn begin_next_vote(call: Call, path: PathParams<PollPath>, body: Body<PollBody, LARGE_BODY_LIMIT>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let (access, last) = load_last_poll(ctx, caller, &path)?;
+        let poll = next_vote::begin(ctx, &access, &last, body.read()?.into())?;
+        let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
+        Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
+    })
+}

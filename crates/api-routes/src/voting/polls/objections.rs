@@ -1,0 +1,495 @@
+//! Objections (异议): anybody can submit one; the preparatory group answers.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::render::workbook::Cell;
+use yepiao_api::state::limits::Submission;
+use yepiao_api::views::rolls::{Address, RollVoter, Unit, Weights};
+use yepiao_api::{
+    Answer, Body, Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, PublicPollPath, QueryParams, Router,
+    add_routes, parse_cursor_key, to_rfc3339,
+};
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::search::Search;
+use yepiao_election::channels::line::Channel;
+use yepiao_election::language::Text;
+use yepiao_election::rules::Identification;
+use yepiao_election::weight::Weight;
+use yepiao_flows::accounts::access;
+use yepiao_flows::base::statement::Statement;
+use yepiao_flows::owners::raisers;
+use yepiao_flows::voting::casting::cast_details::{Cast, VoterCasts};
+use yepiao_flows::voting::objections::{self, ObjectionInput, is_after_announcement};
+use yepiao_flows::voting::polls;
+use yepiao_flows::{Context, Error, Right};
+use yepiao_store::TextEnum;
+use yepiao_store::voting::objection::{Objection, ObjectionDecision, ObjectionTopic};
+use zeroize::Zeroizing;
+
+use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting, send_list};
+
+/// Path parameters of an objection.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct ObjectionPath {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// The objection's number.
+    #[param(value_type = i64, minimum = 1)]
+    objection: String,
+}
+
+impl ObjectionPath {
+    /// Parses the objection's number. Returns `NotFound` if the value is not a number.
+    fn parse_number(&self) -> Result<i64, Error> {
+        self.objection.parse().map_err(|_| Error::NotFound)
+    }
+}
+
+/// Query parameter that filters the list of objections.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct AnsweredQuery {
+    /// `true` lists only answered and withdrawn objections, `false` only those that wait for an answer.
+    answered: Option<bool>,
+}
+
+/// An objection to be submitted. Without an owner's pass, `name`, `room` and `contact` are required, and the objector is not looked
+/// up on the roll. With a pass they are taken from the roll.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewObjection {
+    /// `roll`, `candidates`, `notice`, `ballot` (我没投过: the objector is listed as having voted but did not) or `result`.
+    #[schema(example = "roll")]
+    about: String,
+    /// The objector's name (姓名). Stored encrypted, and published masked, like `王**`.
+    #[serde(default)]
+    #[schema(value_type = String, min_length = 1, max_length = 40)]
+    name: Zeroizing<String>,
+    /// The objector's room number (房号). Stored encrypted.
+    #[serde(default)]
+    #[schema(value_type = String, min_length = 1, max_length = 60)]
+    room: Zeroizing<String>,
+    /// Phone number or another way to reach the objector. Stored encrypted.
+    #[serde(default)]
+    #[schema(value_type = String, min_length = 1, max_length = 100)]
+    contact: Zeroizing<String>,
+    /// The objection's text, stored encrypted. Only a summary is published, together with the answer.
+    #[schema(value_type = String, min_length = 1, max_length = 2000)]
+    text: Zeroizing<String>,
+    /// The flat that the objection is about, if it is not named by `room`. Stored encrypted.
+    flat: Option<Unit>,
+}
+
+/// The reference number of a new objection. The answer will use this number.
+#[derive(Serialize, ToSchema)]
+#[schema(as = ObjectionTaken)]
+struct CreatedObjection {
+    number: i64,
+}
+
+/// The public view of an objection.
+#[derive(Serialize, ToSchema)]
+#[schema(as = ObjectionShown)]
+struct PublicObjection {
+    number: i64,
+    about: ObjectionTopic,
+    /// The poll's state when the objection was submitted.
+    state: Phase,
+    #[schema(format = DateTime)]
+    at: String,
+    /// The objector's masked name, for example `王**`.
+    name: String,
+    /// The answer. Missing until the objection is answered.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    answer: Option<AnswerView>,
+    /// When the objector withdrew it. It then needs no answer. Missing again if it gets one all the same.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    withdrawn_at: Option<String>,
+}
+
+/// An objection in the staff's list.
+#[derive(Serialize, ToSchema)]
+#[schema(as = ObjectionListed)]
+struct ObjectionListItem {
+    #[serde(flatten)]
+    shown: PublicObjection,
+    /// Whether the objection came after the announcement. If so, the answer must state the people and area it could affect.
+    late: bool,
+    /// Whether it waits for its answer and the objector has added to the text.
+    added_to: bool,
+    /// The current version. Put it in quotation marks when you send it in `If-Match`.
+    version: i64,
+}
+
+/// The answer to an objection.
+#[derive(Serialize, ToSchema)]
+#[schema(as = AnswerShown)]
+struct AnswerView {
+    decision: ObjectionDecision,
+    /// A summary of the objection.
+    summary: String,
+    text: String,
+    #[schema(format = DateTime)]
+    at: String,
+    /// How many people and how much area the objection could affect at most. Only for objections after the announcement.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    disputed: Option<Weights>,
+}
+
+/// The objector and the objection's text.
+#[derive(Serialize, ToSchema)]
+#[schema(as = ObjectionLooked)]
+struct ObjectionDetails {
+    name: String,
+    room: String,
+    contact: String,
+    /// With the objector's additions.
+    text: String,
+    /// Whether the objector was signed in as an owner. If not, name, room and contact are as somebody typed them.
+    signed_in: bool,
+    /// The flat that the objection is about, if the objector named one apart from `room`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    flat: Option<Address>,
+}
+
+/// The ballots of the flat that an objection is about.
+#[derive(Serialize, ToSchema)]
+struct ObjectedFlat {
+    /// The flat's voters. Empty if the poll's roll does not have the flat.
+    voters: Vec<ObjectedVoter>,
+}
+
+/// A voter, and how the ballots in their name came.
+#[derive(Serialize, ToSchema)]
+struct ObjectedVoter {
+    voter: RollVoter,
+    /// Oldest first.
+    ballots: Vec<ObjectedBallot>,
+    /// The signed extract (参加证明), if the result is published and a ballot of this voter was counted.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    extract: Option<String>,
+}
+
+/// When and how a ballot came. Nobody knows its choices.
+#[derive(Serialize, ToSchema)]
+struct ObjectedBallot {
+    /// To the minute. For a paper, the time at which the tellers entered its envelope.
+    #[schema(format = DateTime)]
+    at: String,
+    channel: Channel,
+    /// How the voter was recognised.
+    level: Identification,
+    /// The names of the witnesses. For a paper, the teller who entered it.
+    witnesses: Vec<String>,
+    /// False if the ballot is void, or another one took its place.
+    stands: bool,
+}
+
+impl From<VoterCasts> for ObjectedVoter {
+    fn from(VoterCasts { voter, casts, extract }: VoterCasts) -> Self {
+        let to_view = |Cast { at, channel, level, witnesses, stands }| ObjectedBallot {
+            at: to_rfc3339(at),
+            channel,
+            level,
+            witnesses,
+            stands,
+        };
+        Self { voter: voter.into(), ballots: casts.into_iter().map(to_view).collect(), extract }
+    }
+}
+
+/// An answer to an objection. All its fields are published.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewAnswer {
+    /// `upheld`, `partly` or `rejected`.
+    #[schema(example = "upheld")]
+    decision: String,
+    /// A summary of the objection, without names.
+    #[schema(min_length = 1, max_length = 200, example = "某户面积与房产证不符")]
+    summary: String,
+    /// The text of the answer, including its reasoning.
+    #[schema(min_length = 1, max_length = 2000)]
+    answer: String,
+    /// The largest number of people and the largest area that the objection could affect. Required if the objection was submitted
+    /// after the announcement, and not allowed otherwise.
+    #[schema(nullable = false)]
+    disputed: Option<DisputedWeight>,
+}
+
+/// One answer to several objections.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = CommonAnswer)]
+struct BulkAnswerBody {
+    /// The objections' numbers. Objections that are already answered are not changed.
+    #[schema(min_items = 1, max_items = 1000)]
+    numbers: Vec<i64>,
+    /// The answer. Its `disputed` field applies to each objection that was submitted after the announcement.
+    answer: NewAnswer,
+}
+
+/// The objections that were answered by this request.
+#[derive(Serialize, ToSchema)]
+struct AnsweredObjections {
+    numbers: Vec<i64>,
+}
+
+impl From<NewAnswer> for objections::Answer {
+    fn from(NewAnswer { decision, summary, answer, disputed }: NewAnswer) -> Self {
+        let disputed = disputed.map(|disputed| Weight { people: disputed.people, area: disputed.area_centi_m2 });
+        Self { decision, summary, answer, disputed }
+    }
+}
+
+/// A number of people and the total area that they own.
+#[derive(Clone, Copy, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = Disputed)]
+struct DisputedWeight {
+    #[schema(minimum = 0)]
+    people: u64,
+    /// Area in 0.01 m².
+    #[schema(minimum = 0)]
+    area_centi_m2: u64,
+}
+
+impl From<&Objection> for PublicObjection {
+    fn from(row: &Objection) -> Self {
+        let number = |column: Option<i64>| column.and_then(|number| u64::try_from(number).ok());
+        let disputed = number(row.disputed_people).zip(number(row.disputed_area));
+        let answer = row.answered_at.zip(row.decision).map(|(at, decision)| AnswerView {
+            decision,
+            summary: row.summary.clone().unwrap_or_default(),
+            text: row.answer.clone().unwrap_or_default(),
+            at: to_rfc3339(at),
+            disputed: disputed.map(|(people, area)| Weight { people, area }.into()),
+        });
+        Self {
+            number: row.number,
+            about: row.about,
+            state: row.state,
+            at: to_rfc3339(row.at),
+            name: row.masked_name.clone(),
+            answer,
+            withdrawn_at: row.withdrawn_at().map(to_rfc3339),
+        }
+    }
+}
+
+impl From<Objection> for ObjectionListItem {
+    fn from(row: Objection) -> Self {
+        Self { shown: (&row).into(), late: is_after_announcement(&row), added_to: row.has_additions(), version: row.version }
+    }
+}
+
+/// Display names of the subjects of objections.
+const SUBJECT_LABELS: &[(&str, Text)] = &[
+    ("roll", ["业主名册", "The roll"]),
+    ("candidates", ["候选人", "The candidates"]),
+    ("notice", ["会议公告", "The notice"]),
+    ("ballot", ["不是本人投的票", "A ballot that the voter did not cast"]),
+    ("result", ["表决结果", "The result"]),
+];
+
+/// Display names of the decisions.
+const DECISION_LABELS: &[(&str, Text)] =
+    &[("upheld", ["成立", "Upheld"]), ("partly", ["部分成立", "Upheld in part"]), ("rejected", ["不成立", "Rejected"])];
+
+impl ListRow for Objection {
+    const NAME: &'static str = "objections";
+    const TITLE: Text = ["异议", "Objections"];
+    const STATES: &'static [(&'static str, Text)] =
+        &[("open", ["等待答复", "To be answered"]), ("answered", ["已经答复", "Answered"])];
+    const ORDERS: &'static [Order<Self>] =
+        &[Order::Natural("oldest"), Order::Desc("newest", |objection| pad_for_sorting(objection.number))];
+    const COLUMNS: &'static [Column<Self>] = &[
+        Column(["编号", "No."], |objection| Cell::Number(objection.number)),
+        Column(["关于什么", "About"], |objection| label_cell(SUBJECT_LABELS, objection.about.as_str())),
+        Column(["提出人", "By"], |objection| Cell::text(&objection.masked_name)),
+        Column(["提出时间", "Made on"], |objection| Cell::Time(objection.at)),
+        Column(["情况", "State"], |objection| match objection.withdrawn_at() {
+            Some(_) => Cell::Label(["已撤回", "Withdrawn"]),
+            None => objection.state_cell(),
+        }),
+        Column(["答复时间", "Answered on"], |objection| {
+            Cell::from_option(objection.decision.and(objection.answered_at), Cell::Time)
+        }),
+        Column(["是否成立", "Decision"], |objection| {
+            Cell::from_option(objection.decision, |decision| label_cell(DECISION_LABELS, decision.as_str()))
+        }),
+        Column(["提的是什么", "Summary"], |objection| Cell::from_option(objection.summary.as_deref(), Cell::text)),
+        Column(["答复和理由", "Answer"], |objection| Cell::from_option(objection.answer.as_deref(), Cell::text)),
+    ];
+    const FILTERS: &'static [&'static str] = &["answered"];
+
+    fn key(&self) -> Vec<String> {
+        vec![self.number.to_string()]
+    }
+
+    fn state(&self) -> &str {
+        if self.answered_at.is_some() { "answered" } else { "open" }
+    }
+
+    fn matches(&self, search: &Search) -> bool {
+        search.is_number(&self.number.to_string()) || self.summary.as_deref().is_some_and(|summary| search.is_in(summary))
+    }
+
+    fn names(&self, ctx: &Context<'_>) -> Result<Vec<Zeroizing<String>>, Error> {
+        Ok(vec![objections::objector_name(ctx, self)?])
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(
+        router,
+        list_objections,
+        show_objection,
+        show_objected_ballots,
+        answer_objection,
+        answer_objections,
+        list_public_objections,
+        raise_objection
+    );
+}
+
+/// List the objections to a poll.
+///
+/// Only the chair, members and supervisors may do this.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/objections",
+    tag = "objections", operation_id = "list", params(PollPath, AnsweredQuery, ListQuery<Objection>),
+    responses((status = 200, description = "A page, oldest first", body = inline(ListPage<ObjectionListItem>))))]
+fn list_objections(
+    call: Call,
+    path: PathParams<PollPath>,
+    filter: QueryParams<AnsweredQuery>,
+    query: QueryParams<ListQuery<Objection>>,
+) -> PendingAnswer {
+    send_list(call, query.into_inner(), ObjectionListItem::from, move |ctx, caller, list| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeObjections)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        list.read(ctx, access, |ctx, _, [after], rows| {
+            Ok(objections::page(ctx, &poll, filter.answered, parse_cursor_key(&after, 0)?, rows)?)
+        })
+    })
+}
+
+/// Get an objection's text and author.
+///
+/// The access is recorded in the audit log. Only the chair, members and supervisors may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look",
+    tag = "objections", operation_id = "look", params(ObjectionPath),
+    responses((status = 200, description = "The objection", body = ObjectionDetails)))]
+fn show_objection(call: Call, path: PathParams<ObjectionPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeObjections)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let objection = objections::find(ctx, &poll, path.parse_number()?)?;
+        let Statement { person, text } = objections::get_details(ctx, &access, &objection)?;
+        let details = ObjectionDetails {
+            name: person.name.clone(),
+            room: person.room.clone(),
+            contact: person.contact.clone(),
+            text: text.to_string(),
+            signed_in: person.sign_in.is_some(),
+            flat: person.flat.clone().map(Address::from),
+        };
+        reply::json(200, &details)
+    })
+}
+
+/// Get when and how the ballots came that an objection denies.
+///
+/// They are those of the objection's `flat`, or else of its `room`. Only supervisors may do this, and the access is recorded in the
+/// audit log. For an objection that is not about a ballot, the response is `404`.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/ballots/look",
+    tag = "objections", operation_id = "look_at_ballots", params(ObjectionPath),
+    responses((status = 200, description = "The flat's voters and their ballots", body = ObjectedFlat)))]
+fn show_objected_ballots(call: Call, path: PathParams<ObjectionPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeCastDetails)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let objection = objections::find(ctx, &poll, path.parse_number()?)?;
+        let voters = objections::load_casts_and_log_access(ctx, &access, &poll, &objection)?;
+        reply::json(200, &ObjectedFlat { voters: voters.into_iter().map(ObjectedVoter::from).collect() })
+    })
+}
+
+/// Answer an objection or replace its answer.
+///
+/// Only the chair and members may do this.
+#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer",
+    tag = "objections", operation_id = "answer_one",
+    params(ObjectionPath, ("If-Match" = String, Header, description = "The objection's version, in quotation marks")),
+    request_body = NewAnswer,
+    responses((status = 200, description = "Answered", body = ObjectionListItem, headers(("ETag" = String)))))]
+fn answer_objection(call: Call, path: PathParams<ObjectionPath>, body: Body<NewAnswer>) -> PendingAnswer {
+    let version = call.if_match_version();
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::AnswerObjections)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        let number = path.parse_number()?;
+        objections::find(ctx, &poll, number)?;
+        let version = version?;
+        let row = objections::answer(ctx, &access, &poll, (number, version), &body.read()?.into())?;
+        let version = row.version;
+        Ok(reply::with_version(reply::json(200, &ObjectionListItem::from(row))?, version))
+    })
+}
+
+/// Give one answer to several objections.
+///
+/// Only the chair and members may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/objection-answers",
+    tag = "objections", operation_id = "answer_many", params(PollPath), request_body = BulkAnswerBody,
+    responses((status = 200, description = "Those that had no answer before", body = AnsweredObjections)))]
+fn answer_objections(call: Call, path: PathParams<PollPath>, body: Body<BulkAnswerBody>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::AnswerObjections)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        let BulkAnswerBody { numbers, answer } = body.read()?;
+        reply::json(200, &AnsweredObjections { numbers: objections::answer_many(ctx, &access, &poll, &numbers, &answer.into())? })
+    })
+}
+
+/// List a public poll's objections and their answers.
+#[utoipa::path(get, path = "/api/v1/public/polls/{poll}/objections",
+    tag = "public", operation_id = "public_list", security(()), params(PublicPollPath, PageQuery),
+    responses((status = 200, description = "A page, oldest first", body = inline(Page<PublicObjection>))))]
+fn list_public_objections(call: Call, path: PathParams<PublicPollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query_anonymous(move |ctx| {
+        let (poll, _) = polls::load_public(ctx, &path.poll)?;
+        let (rows, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let items = objections::page(ctx, &poll, None, parse_cursor_key(&after, 0)?, rows)?;
+        let page = Page::new(items, rows, |row| [row.number.to_string()], |row| PublicObjection::from(&row));
+        Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
+    })
+}
+
+/// Object to something that was published for a poll.
+///
+/// The reply does not reveal whether the person is on the roll. Repeating an unanswered objection returns its existing number.
+#[utoipa::path(post, path = "/api/v1/public/polls/{poll}/objections",
+    tag = "public", operation_id = "raise", security(()), request_body = NewObjection,
+    params(PublicPollPath, ("Yepiao-Secret" = Option<String>, Header, nullable = false, description = "An owner's pass, to raise it as that owner")),
+    responses((status = 201, description = "The objection's number", body = CreatedObjection)))]
+async fn raise_objection(call: Call, path: PathParams<PublicPollPath>, body: Body<NewObjection>) -> Answer {
+    call.check_attempt_limit()?;
+    let denies_having_voted =
+        body.read().is_ok_and(|objection| ObjectionTopic::parse(&objection.about) == Some(ObjectionTopic::Ballot));
+    let submitter = call.count_submission(if denies_having_voted { Submission::Denial } else { Submission::Objection });
+    let pass = call.secret();
+    call.write_anonymous(body.raw_bytes(), move |ctx| {
+        let NewObjection { about, name, room, contact, text, flat } = body.read()?;
+        let mut statement = Statement::new(&name, &room, &contact, text);
+        statement.person.flat = flat.map(Into::into);
+        let (_, community) = polls::load_public(ctx, &path.poll)?;
+        raisers::sign_statement(ctx, &community.id, &pass, &mut statement)?;
+        let number = objections::submit(ctx, &path.poll, &ObjectionInput { about, statement }, submitter)?;
+        Ok(Ok(reply::json(201, &CreatedObjection { number })?))
+    })
+    .await
+}

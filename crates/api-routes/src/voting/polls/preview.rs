@@ -1,0 +1,127 @@
+//! A dry run of a poll's step, including the notice that would be posted afterwards. Before staff take an irreversible step, they
+//! can see exactly what owners will read.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::outside::gateway::host;
+use yepiao_api::state::clock::parse_time_field;
+use yepiao_api::views::plan::{PlanStage, StepWarning};
+use yepiao_api::views::{NoticePart, to_notice_parts};
+use yepiao_api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes};
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::notice::Kind;
+use yepiao_assembly::relay::Enterer;
+use yepiao_flows::voting::polls::Meeting;
+use yepiao_flows::voting::review::ReviewOptions;
+use yepiao_flows::voting::{notices, polls, review};
+use yepiao_flows::{Error, Right};
+
+use crate::voting::polls::lock_for_update;
+use crate::voting::polls::reasons::{OverrideReasons, merge_reasons};
+
+/// The step to preview, with the same fields as the request that performs it.
+#[derive(Deserialize, ToSchema)]
+#[serde(tag = "step", rename_all = "snake_case", deny_unknown_fields)]
+#[schema(as = StepToTry)]
+enum PreviewStepBody {
+    /// Publish a version of the roll.
+    PublishRoll {
+        #[schema(max_length = 64)]
+        roll_version: String,
+    },
+    /// Open the nomination period.
+    OpenNomination {
+        #[schema(max_length = 1000, nullable = false)]
+        override_reason: Option<String>,
+        #[serde(default)]
+        override_reasons: OverrideReasons,
+    },
+    /// Announce the meeting.
+    Announce {
+        #[schema(format = DateTime, example = "2027-03-20T01:00:00Z")]
+        opens: String,
+        #[schema(format = DateTime, example = "2027-03-27T16:00:00Z")]
+        closes: String,
+        #[schema(max_length = 1000, nullable = false)]
+        override_reason: Option<String>,
+        #[serde(default)]
+        override_reasons: OverrideReasons,
+    },
+    /// Publish the result.
+    PublishResult {
+        #[schema(max_length = 1000, nullable = false)]
+        reason: Option<String>,
+    },
+}
+
+/// The result that a step would have.
+#[derive(Serialize, ToSchema)]
+struct StepPreview {
+    /// The poll's state after the step.
+    state: Phase,
+    /// The kind of notice that is posted after the step.
+    kind: Kind,
+    /// The notice as it would be drafted after the step.
+    notice: Vec<NoticePart>,
+    /// Present if the notice's signature gets the mark 代录.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    relayed_by: Option<Enterer>,
+    /// The same warnings as in the timeline (`…/road`). For an announcement, warnings about its dates are included too.
+    warnings: Vec<StepWarning>,
+    /// The poll's schedule after the step.
+    plan: Vec<PlanStage>,
+}
+
+fn parse_meeting(opens: &str, closes: &str) -> Result<Meeting, Error> {
+    Ok(Meeting { opens: parse_time_field("opens", opens)?, closes: parse_time_field("closes", closes)? })
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, preview_step);
+}
+
+/// Preview a step without performing it.
+///
+/// The preview fails for the same reasons as the step itself. Nothing is changed or logged. Only the chair may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/preview",
+    tag = "polls", operation_id = "preview_step",
+    params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")), request_body = PreviewStepBody,
+    responses((status = 200, description = "What would be the case afterwards", body = StepPreview)))]
+fn preview_step(call: Call, path: PathParams<PollPath>, body: Body<PreviewStepBody>) -> PendingAnswer {
+    let (version, service) = (call.if_match_version(), call.shared_service());
+    call.dry_run_signed_in(move |ctx, caller| {
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
+        let step = body.read()?;
+        let meeting = match &step {
+            PreviewStepBody::Announce { opens, closes, .. } => Some(parse_meeting(opens, closes)?),
+            _ => None,
+        };
+        let findings = review::review(ctx, &poll, ReviewOptions { meeting, origin: Some(service.web_origin()) })?;
+        let kind = match step {
+            PreviewStepBody::PublishRoll { roll_version } => {
+                polls::publish_roll(ctx, &access, &mut poll, &roll_version)?;
+                Kind::Roll
+            }
+            PreviewStepBody::OpenNomination { override_reason, override_reasons } => {
+                polls::open_nomination(ctx, &access, &mut poll, merge_reasons(override_reason, override_reasons))?;
+                Kind::CallForCandidates
+            }
+            PreviewStepBody::Announce { opens, closes, override_reason, override_reasons } => {
+                let meeting = parse_meeting(&opens, &closes)?;
+                polls::announce(ctx, &access, &mut poll, meeting, None, merge_reasons(override_reason, override_reasons))?;
+                Kind::Meeting
+            }
+            PreviewStepBody::PublishResult { reason } => {
+                polls::publish_result(ctx, &access, &mut poll, reason.as_deref())?;
+                Kind::Result
+            }
+        };
+        let notice = notices::create(ctx, &access, &poll, kind, None, host(service.public_url()))?;
+        let warnings = findings.into_iter().map(StepWarning::from).collect();
+        let plan = polls::plan_calendar(ctx, &poll)?.stages.into_iter().map(PlanStage::from).collect();
+        let relayed_by = notice.find_mark(ctx)?;
+        let (state, notice) = (poll.phase(), to_notice_parts(notice.text.parts));
+        reply::json(200, &StepPreview { state, kind, notice, relayed_by, warnings, plan })
+    })
+}

@@ -1,0 +1,45 @@
+//! The chair's reasons for shortening legally required waiting periods.
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+use yepiao_assembly::course::LegalPeriod;
+use yepiao_assembly::pasted::clean_text;
+use yepiao_flows::voting::polls::WaiverReasons;
+
+/// A reason for each legally required period that is shortened. All reasons are published.
+#[derive(Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct OverrideReasons {
+    /// The reason for shortening the publication period of the roll (名册公示期).
+    #[schema(max_length = 1000, nullable = false)]
+    roll: Option<String>,
+    /// The reason for shortening the publication period of the candidates (候选人公示期).
+    #[schema(max_length = 1000, nullable = false)]
+    candidates: Option<String>,
+    /// The reason for shortening the notice period of the meeting (会议公告期).
+    #[schema(max_length = 1000, nullable = false)]
+    notice: Option<String>,
+    /// The reason for shortening the voting period (投票期).
+    #[schema(max_length = 1000, nullable = false)]
+    vote_window: Option<String>,
+    /// The reason for shortening the publication period of the result (结果公示期).
+    #[schema(max_length = 1000, nullable = false)]
+    result_comment: Option<String>,
+    /// The reason for announcing a major matter while the committee is being renewed (换届), in places whose law allows none.
+    #[schema(max_length = 1000, nullable = false)]
+    renewal: Option<String>,
+}
+
+/// Combines the general reason with the reasons for specific periods.
+pub(super) fn merge_reasons(general: Option<String>, period_reasons: OverrideReasons) -> WaiverReasons {
+    let OverrideReasons { roll, candidates, notice, vote_window, result_comment, renewal } = period_reasons;
+    let by_period = [
+        (LegalPeriod::Roll, roll),
+        (LegalPeriod::Candidates, candidates),
+        (LegalPeriod::Notice, notice),
+        (LegalPeriod::VoteWindow, vote_window),
+        (LegalPeriod::ResultComment, result_comment),
+    ];
+    let cleaned_reasons = by_period.into_iter().filter_map(|(period, reason)| Some((period, clean_text(&reason?)))).collect();
+    WaiverReasons { general: general.map(|reason| clean_text(&reason)), by_period: cleaned_reasons, renewal }
+}

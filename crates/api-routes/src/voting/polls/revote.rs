@@ -1,0 +1,44 @@
+//! Re-votes (再次表决) after a tie, and run-offs (第二轮表决) after an undecided choice.
+
+use yepiao_api::views::polls::{Poll, poll_reply};
+use yepiao_api::{Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes};
+use yepiao_flows::Right;
+use yepiao_flows::accounts::access;
+use yepiao_flows::voting::{polls, ties};
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, create_revote, create_run_off);
+}
+
+/// Create a re-vote between tied candidates.
+///
+/// This is possible once a result with a tie for seats is published, if the rule set allows re-votes. The re-vote starts as a
+/// draft and follows the usual steps, but nobody else can be nominated. Only the chair may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/revote",
+    tag = "polls", operation_id = "begin_revote", params(PollPath),
+    responses((status = 201, description = "Started", body = Poll, headers(("ETag" = String)))))]
+fn create_revote(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        polls::load(ctx, &access, &path.poll)?;
+        let tied_poll = polls::lock(ctx, &access, &path.poll)?;
+        poll_reply(201, &ties::create_revote(ctx, &access, &tied_poll)?)
+    })
+}
+
+/// Create a run-off between the leading offers.
+///
+/// This is possible once a result is published in which a choice ended with `no_decision`. The run-off starts as a draft with the
+/// offers that the certificate lists in `run_off`; they cannot be changed. It follows the usual steps and has no run-off of its
+/// own. Only the chair may do this.
+#[utoipa::path(post, path = "/api/v1/communities/{community}/polls/{poll}/run-off",
+    tag = "polls", operation_id = "create_run_off", params(PollPath),
+    responses((status = 201, description = "A draft", body = Poll, headers(("ETag" = String)))))]
+fn create_run_off(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        polls::load(ctx, &access, &path.poll)?;
+        let first_round = polls::lock(ctx, &access, &path.poll)?;
+        poll_reply(201, &ties::create_run_off(ctx, &access, &first_round)?)
+    })
+}

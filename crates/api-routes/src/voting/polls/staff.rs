@@ -1,0 +1,97 @@
+//! Tellers and canvassers of one poll.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::{
+    Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes, to_rfc3339,
+};
+use yepiao_flows::Right;
+use yepiao_flows::accounts::access;
+use yepiao_flows::voting::polls;
+use yepiao_store::accounts::membership::Role;
+use yepiao_store::voting::poll_staff::Appointment;
+
+/// Path parameters of an account's role in a poll.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct StaffRolePath {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// The account's id.
+    account: String,
+    /// `teller` or `canvasser`.
+    role: String,
+}
+
+/// A teller or canvasser of a poll.
+#[derive(Serialize, ToSchema)]
+#[schema(as = PollServing)]
+struct PollStaffMember {
+    /// The account's id.
+    account: String,
+    name: String,
+    role: Role,
+    /// The account that made the appointment.
+    named_by: String,
+    #[schema(format = DateTime)]
+    named_at: String,
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, list_staff, appoint_member, dismiss_member);
+}
+
+/// List the tellers (监票人、计票人) and canvassers (三长) of a poll.
+///
+/// Canvassers may not use this endpoint.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/staff",
+    tag = "polls", operation_id = "serving", params(PollPath, PageQuery),
+    responses((status = 200, description = "A page, ordered by account and office", body = inline(Page<PollStaffMember>))))]
+fn list_staff(call: Call, path: PathParams<PollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::SeeStaff)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let (limit, [account, role]) = (page.fetch_limit()?, page.after_key()?);
+        let records = polls::list_staff(ctx, &poll, (&account, &role), limit)?;
+        let key = |(row, _): &(Appointment, String)| [row.account_id.clone(), row.role.as_str().to_owned()];
+        let to_item = |(row, name): (Appointment, String)| PollStaffMember {
+            account: row.account_id,
+            name,
+            role: row.role,
+            named_by: row.named_by,
+            named_at: to_rfc3339(row.named_at),
+        };
+        reply::json(200, &Page::new(records, limit, key, to_item))
+    })
+}
+
+/// Appoint a teller or canvasser for a poll.
+///
+/// The person must be on the community's staff. Candidates of the poll and staff of the property company are refused. Only the
+/// chair may do this.
+#[utoipa::path(put, path = "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
+    tag = "polls", operation_id = "name", params(StaffRolePath), responses((status = 204, description = "Appointed, also if already before")))]
+fn appoint_member(call: Call, path: PathParams<StaffRolePath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        polls::appoint(ctx, &access, &poll, &path.account, &path.role)?;
+        Ok(reply::no_content())
+    })
+}
+
+/// Dismiss a teller or canvasser of a poll.
+///
+/// Only the chair may do this.
+#[utoipa::path(delete, path = "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}",
+    tag = "polls", operation_id = "dismiss", params(StaffRolePath), responses((status = 204, description = "Removed")))]
+fn dismiss_member(call: Call, path: PathParams<StaffRolePath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        polls::dismiss(ctx, &access, &poll, &path.account, &path.role)?;
+        Ok(reply::no_content())
+    })
+}

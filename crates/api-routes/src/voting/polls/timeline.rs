@@ -1,0 +1,264 @@
+//! A poll's timeline: its state, next step, blockers and deadlines (现在到哪一步、下一步是什么、还差什么、几号之前).
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_api::http::{problem, reply};
+use yepiao_api::views::PeopleAndArea;
+use yepiao_api::views::plan::{PlanStage, StepWarning};
+use yepiao_api::views::polls::BilingualText;
+use yepiao_api::{Call, PathParams, PendingAnswer, PollPath, Router, add_routes, to_rfc3339};
+use yepiao_assembly::course::{LegalPeriod, Obstacle, Phase};
+use yepiao_flows::accounts::access;
+use yepiao_flows::voting::casting::turnout::Turnout;
+use yepiao_flows::voting::polls::{CalendarPlan, Milestone, Poll};
+use yepiao_flows::voting::repeat::{self, Repeat};
+use yepiao_flows::voting::review::ReviewOptions;
+use yepiao_flows::voting::timeline::{PhaseProgress, Timeline, UpcomingStep};
+use yepiao_flows::voting::{polls, review, timeline};
+use yepiao_flows::{Refusal, Right};
+use yepiao_store::voting::poll_step::StepAction;
+
+/// The timeline of a poll.
+#[derive(Serialize, ToSchema)]
+#[schema(as = PollRoad)]
+struct PollTimeline {
+    /// The poll's state.
+    state: Phase,
+    /// All states that this poll passes through, in order.
+    stops: Vec<TimelineMilestone>,
+    /// The next step. Missing if no further step needs a decision by the preparatory group.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    next: Option<NextStep>,
+    /// The current turnout and the turnout required for a valid vote. Present only during the voting.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    voting: Option<VotingProgress>,
+    /// The progress of the count. Present only after the voting.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    counting: Option<CountingProgress>,
+    /// The schedule: actual dates for past states, proposed dates for future ones. Empty for rehearsals and cancelled polls.
+    plan: Vec<PlanStage>,
+    /// The voting dates that would be suggested if the meeting were announced today. Missing after the announcement.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    proposed_voting: Option<ProposedVoting>,
+    /// What the opening can name as `extend_until`: the end after one more day, after two, and so on. Present only while the poll is
+    /// announced, and if its rules allow an extension.
+    #[cfg_attr(true, serde(skip_serializing_if = "Vec::is_empty"), schema(required = false))]
+    extension_ends: Vec<String>,
+    /// Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    start_delayed: bool,
+    /// After a late notice: the day after its period, on which the chair can begin the voting.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    expected_start: Option<String>,
+    /// Whether the published result leaves questions open that `begin-again` would ask, and no later poll does.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    can_repeat: bool,
+    /// The id of the later poll that asks such a question.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    repeated_by: Option<String>,
+    /// Warnings that block no step, including warnings about overdue duties. Only the chair, members and supervisors get them.
+    warnings: Vec<StepWarning>,
+}
+
+/// Voting dates that leave enough time to post the notice and to reach a turnout of two thirds.
+#[derive(Serialize, ToSchema)]
+struct ProposedVoting {
+    #[schema(format = DateTime)]
+    opens: String,
+    #[schema(format = DateTime)]
+    closes: String,
+}
+
+/// The turnout during the voting.
+#[derive(Serialize, ToSchema)]
+#[schema(as = VotingNow)]
+struct VotingProgress {
+    took_part: PeopleAndArea,
+    entitled: PeopleAndArea,
+    /// The minimum turnout for a valid vote: two thirds of the people and two thirds of the area.
+    needed: PeopleAndArea,
+    /// The latest end to which the voting can be extended. Missing if no extension is allowed, or the only one was made.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    extend_until: Option<String>,
+}
+
+/// The progress of the count: paper ballots and trustees.
+#[derive(Serialize, ToSchema)]
+#[schema(as = CountingNow)]
+struct CountingProgress {
+    /// Whether the paper ballots still have to be counted, or their count sheet still has to be sealed.
+    papers_open: bool,
+    /// The deadline for entering envelopes from ballot boxes. Present only while the count waits for these envelopes.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    entries_until: Option<String>,
+    /// How many trustees are needed.
+    trustees_needed: usize,
+    /// How many trustees have signed the closing statement.
+    signed: usize,
+    /// How many trustees have submitted their shares.
+    shared: usize,
+}
+
+/// A state on the timeline.
+#[derive(Serialize, ToSchema)]
+#[schema(as = RoadStop)]
+struct TimelineMilestone {
+    state: Phase,
+    name: BilingualText,
+    /// When the poll reached this state. Missing if the state has not been reached yet.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    reached_at: Option<String>,
+}
+
+/// The poll's next step.
+#[derive(Serialize, ToSchema)]
+struct NextStep {
+    action: StepAction,
+    /// Whether the step is possible now.
+    ready: bool,
+    /// Everything that blocks the step.
+    blockers: Vec<Blocker>,
+    /// The earliest time for the step if all open tasks are done now. Missing if it cannot be computed.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    earliest: Option<String>,
+    /// The earliest voting start if announced at `earliest`. Unlike `proposed_voting`, it allows no day to post the notice.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    opens: Option<String>,
+    /// The earliest end of the voting if the meeting is announced at `earliest`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    closes: Option<String>,
+    /// The id of the community's newest roll version. Present only if the next step is to publish the roll.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    roll_version: Option<String>,
+}
+
+/// A condition that blocks the next step.
+#[derive(Serialize, ToSchema)]
+struct Blocker {
+    /// The error code that the step would return.
+    code: &'static str,
+    words: BilingualText,
+    /// The legal period that blocks the step. This is also its key in `override_reasons`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    period: Option<LegalPeriod>,
+    /// The time at which this condition stops blocking the step.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    until: Option<String>,
+    /// Whether the chair may override the blocker by giving a public reason.
+    can_be_set_aside: bool,
+}
+
+impl From<Refusal> for Blocker {
+    fn from(refusal: Refusal) -> Self {
+        let (code, messages) = problem::describe_refusal(refusal);
+        Self { code, words: messages.into(), period: None, until: None, can_be_set_aside: false }
+    }
+}
+
+impl Blocker {
+    fn new(poll: &Poll, Obstacle { refusal, until, can_be_set_aside }: Obstacle) -> Self {
+        let base = Self::from(Refusal::Course(refusal));
+        let messages = polls::explanation(poll, refusal).map_or(base.words, |explanation| explanation.messages.into());
+        let period = polls::refused_period(poll, refusal);
+        Self { words: messages, period, until: until.map(to_rfc3339), can_be_set_aside, ..base }
+    }
+}
+
+impl NextStep {
+    fn new(poll: &Poll, next: UpcomingStep) -> Self {
+        let obstacles = next.obstacles.into_iter().map(|obstacle| Blocker::new(poll, obstacle));
+        let blockers = next.missing.into_iter().map(Blocker::from).chain(obstacles);
+        let blockers: Vec<Blocker> = blockers.collect();
+        Self {
+            action: next.action,
+            ready: blockers.is_empty(),
+            blockers,
+            earliest: next.earliest.map(to_rfc3339),
+            opens: next.voting_window.map(|(opens, _)| to_rfc3339(opens)),
+            closes: next.voting_window.map(|(_, closes)| to_rfc3339(closes)),
+            roll_version: next.roll_version,
+        }
+    }
+}
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_next_steps);
+}
+
+/// Get the poll's timeline: its state, the next step, and what blocks it.
+#[utoipa::path(get, path = "/api/v1/communities/{community}/polls/{poll}/road",
+    tag = "polls", operation_id = "road", params(PollPath),
+    responses((status = 200, description = "The poll's steps with their times", body = PollTimeline)))]
+fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    let service = call.shared_service();
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::See)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let Timeline { milestones, next, progress: phase_progress } = timeline::load_timeline(ctx, &access, &poll)?;
+        let to_view = |milestone: Milestone| TimelineMilestone {
+            state: milestone.phase,
+            name: milestone.phase.names().into(),
+            reached_at: milestone.reached_at.map(to_rfc3339),
+        };
+        let milestones = milestones.into_iter().map(to_view).collect();
+        let (voting, counting) = match phase_progress {
+            Some(PhaseProgress::Voting { turnout: Turnout { took_part, entitled }, required_turnout: needed }) => {
+                let extend_until = poll.find_extension_limit().map(to_rfc3339);
+                let progress = VotingProgress {
+                    took_part: took_part.into(),
+                    entitled: entitled.into(),
+                    needed: needed.into(),
+                    extend_until,
+                };
+                (Some(progress), None)
+            }
+            Some(PhaseProgress::Counting {
+                papers_pending: papers_open,
+                entries_until,
+                required_trustee_count: trustees,
+                signed_count: signed,
+                submitted_count: shared,
+            }) => {
+                let entries_until = entries_until.map(to_rfc3339);
+                (None, Some(CountingProgress { papers_open, entries_until, trustees_needed: trustees, signed, shared }))
+            }
+            None => (None, None),
+        };
+        let next = next.map(|next| NextStep::new(&poll, next));
+        let CalendarPlan { stages, voting: proposed } = polls::plan_calendar(ctx, &poll)?;
+        let plan = stages.into_iter().map(PlanStage::from).collect();
+        let proposed_voting =
+            proposed.map(|period| ProposedVoting { opens: to_rfc3339(period.opens), closes: to_rfc3339(period.closes) });
+        let options = ReviewOptions { meeting: None, origin: Some(service.web_origin()) };
+        let findings = if access.has_right(Right::SeeFiling) { review::review(ctx, &poll, options)? } else { Vec::new() };
+        let warnings = findings.into_iter().map(StepWarning::from).collect();
+        let (state, stops) = (poll.phase(), milestones);
+        let extension_ends = timeline::list_extension_ends(&poll).into_iter().map(to_rfc3339).collect();
+        let start_delayed = poll.is_start_delayed(ctx.now);
+        let (can_repeat, repeated_by) = match repeat::find_repeat(ctx, &poll)? {
+            Repeat::Impossible => (false, None),
+            Repeat::Possible => (true, None),
+            Repeat::Begun(id) => (false, Some(id)),
+        };
+        reply::json(
+            200,
+            &PollTimeline {
+                state,
+                stops,
+                next,
+                voting,
+                counting,
+                plan,
+                proposed_voting,
+                extension_ends,
+                start_delayed,
+                expected_start: poll.find_expected_start(ctx.now).map(|day| day.to_string()),
+                can_repeat,
+                repeated_by,
+                warnings,
+            },
+        )
+    })
+}

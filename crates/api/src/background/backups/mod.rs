@@ -1,0 +1,141 @@
+//! The backup folder: the names of the automatic backups in it, and the checkpoints that the service keeps beside them.
+//!
+//! A backup gets its name only after it has been checked, so the names alone tell when the last good one was made.
+
+mod checkpoints;
+pub mod room;
+
+use std::io::{self, Write as _};
+use std::path::{Path, PathBuf};
+
+pub(crate) use checkpoints::save_checkpoints;
+use tempfile::NamedTempFile;
+use yepiao_election::time::HOUR_MS;
+use yepiao_flows::accounts::audit;
+use yepiao_store::upkeep::moving;
+use yepiao_store::{Connection, Millis};
+
+const BACKUP_PREFIX: &str = "yepiao-auto-";
+/// The time in a backup's name, in UTC, so that names sort by age.
+const TIME_FORMAT: &str = "%Y%m%dT%H%M%SZ";
+const SQLITE_EXTENSION: &str = "db";
+const POSTGRES_EXTENSION: &str = "dump";
+/// The file that says of which database the backups are.
+const DATABASE_ID_FILE: &str = "database-id.txt";
+
+/// The folder named by `--backup-dir`. Nothing creates it, so that a disk that is not mounted is noticed.
+#[derive(Debug, Clone)]
+pub struct BackupFolder(PathBuf);
+
+/// A file that `yepiao backup --rotate` has made.
+#[derive(Debug)]
+pub struct Backup {
+    pub path: PathBuf,
+    pub made_at: Millis,
+}
+
+impl BackupFolder {
+    pub fn new(path: impl Into<PathBuf>) -> Self {
+        Self(path.into())
+    }
+
+    pub fn path(&self) -> &Path {
+        &self.0
+    }
+
+    /// The path of the backup that is made at this time.
+    pub fn backup_path(&self, made_at: Millis, is_sqlite: bool) -> PathBuf {
+        let extension = if is_sqlite { SQLITE_EXTENSION } else { POSTGRES_EXTENSION };
+        self.0.join(format!("{BACKUP_PREFIX}{}.{extension}", format_time(made_at)))
+    }
+
+    /// Lists the automatic backups, oldest first.
+    pub fn list_backups(&self) -> io::Result<Vec<Backup>> {
+        let mut backups = Vec::new();
+        for entry in std::fs::read_dir(&self.0)? {
+            let entry = entry?;
+            if let Some(made_at) = entry.file_name().to_str().and_then(parse_backup_name)
+                && entry.file_type()?.is_file()
+            {
+                backups.push(Backup { path: entry.path(), made_at });
+            }
+        }
+        backups.sort_by_key(|backup| backup.made_at);
+        Ok(backups)
+    }
+
+    /// The same, without those that were made under a wrong clock. They must not look new for years.
+    pub fn list_past_backups(&self, now: Millis) -> io::Result<Vec<Backup>> {
+        let mut backups = self.list_backups()?;
+        backups.retain(|backup| backup.made_at < now.saturating_add(HOUR_MS));
+        Ok(backups)
+    }
+
+    fn read_database_id(&self) -> io::Result<Option<String>> {
+        match std::fs::read_to_string(self.0.join(DATABASE_ID_FILE)) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+            result => result.map(Some),
+        }
+    }
+
+    /// Whether the backups are of another database. A service that has lost its database starts with an empty one, whose backups
+    /// would look like the newest and push out the good ones.
+    pub fn has_foreign_backups(&self, database_id: Option<&str>) -> io::Result<bool> {
+        let saved_id = self.read_database_id()?;
+        Ok(saved_id.is_some() && saved_id.as_deref() != database_id && !self.list_backups()?.is_empty())
+    }
+
+    /// Whether the database is empty although the folder has backups of another one. The folder is read only for an empty
+    /// database, so one that hangs holds up no service that is in use.
+    pub fn shows_lost_database(&self, conn: &mut Connection) -> bool {
+        matches!(moving::has_accounts_or_estates(conn), Ok(false))
+            && audit::database_id(conn).is_ok_and(|id| self.has_foreign_backups(id.as_deref()).unwrap_or(false))
+    }
+
+    /// Notes of which database the backups are from now on. One that was never used has no id, and any other may follow it.
+    pub fn save_database_id(&self, database_id: Option<&str>) -> io::Result<()> {
+        if self.read_database_id()?.as_deref() == database_id {
+            return Ok(());
+        }
+        let path = self.0.join(DATABASE_ID_FILE);
+        database_id.map_or_else(|| std::fs::remove_file(&path), |id| write_atomically(&self.0, &path, id.as_bytes()))
+    }
+
+    fn checkpoint_folder(&self) -> PathBuf {
+        self.0.join("checkpoints")
+    }
+
+    /// The file with the latest checkpoint of a poll.
+    pub fn checkpoint_path(&self, poll: &str) -> PathBuf {
+        self.checkpoint_folder().join(format!("{poll}.txt"))
+    }
+
+    /// Tries whether backups and checkpoints can be written. It leaves no file behind.
+    pub(crate) fn check_writable(&self) -> io::Result<()> {
+        let write_probe = |folder: &Path| tempfile::tempfile_in(folder)?.write_all(b"yepiao");
+        write_probe(&self.0)?;
+        let checkpoints = self.checkpoint_folder();
+        if checkpoints.exists() { write_probe(&checkpoints) } else { Ok(()) }
+    }
+}
+
+/// Replaces a file in `folder` in one step, so that a full disk or a power cut leaves the old content.
+fn write_atomically(folder: &Path, path: &Path, bytes: &[u8]) -> io::Result<()> {
+    let mut file = NamedTempFile::new_in(folder)?;
+    file.write_all(bytes)?;
+    file.as_file().sync_all()?;
+    file.persist(path).map(drop).map_err(|error| error.error)
+}
+
+fn format_time(time: Millis) -> String {
+    jiff::Timestamp::from_millisecond(time).map_or_else(|_| String::new(), |time| time.strftime(TIME_FORMAT).to_string())
+}
+
+/// Returns the time in the name of an automatic backup, or `None` for any other name.
+fn parse_backup_name(name: &str) -> Option<Millis> {
+    let (text, extension) = name.strip_prefix(BACKUP_PREFIX)?.split_once('.')?;
+    let time = jiff::civil::DateTime::strptime(TIME_FORMAT, text).ok()?;
+    let time = jiff::tz::Offset::UTC.to_timestamp(time).ok()?.as_millisecond();
+    // The parser also accepts forms that are never written, such as a missing zero.
+    (matches!(extension, SQLITE_EXTENSION | POSTGRES_EXTENSION) && format_time(time) == text).then_some(time)
+}

@@ -1,0 +1,308 @@
+//! The work of the casting threads: check ballots, write them to the log, and notify voters.
+
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::{Duration, Instant};
+
+use yepiao_election::ballot::BallotFault;
+use yepiao_election::ballot::check::check_listed;
+use yepiao_election::ballot::hints::admit_batch;
+use yepiao_election::log::leaf::Leaf;
+use yepiao_flows::voting::casting::CastingPoll;
+use yepiao_flows::voting::casting::cast::{self, Locking, PollBallots};
+use yepiao_flows::voting::log;
+use yepiao_flows::{Context, Error, Fault, Refusal};
+use yepiao_store::StoreError;
+
+use crate::Result;
+use crate::background::ballot_queue::queue::Batching;
+use crate::background::ballot_queue::{BallotJob, SharedState};
+use crate::http::failure::Failure;
+use crate::http::problem::Code;
+use crate::state::transaction;
+
+/// Larger batches gain little and delay the first ballot. Waiting helps because each batch, however small, costs a transaction
+/// and a weighted sum.
+const CHECK_BATCHING: Batching = Batching { max_items: 32, max_delay: Duration::from_millis(10) };
+/// The ballots of one transaction. Waiting helps because each commit costs a dozen statements and a disk write.
+const WRITE_BATCHING: Batching = Batching { max_items: 256, max_delay: Duration::from_millis(40) };
+/// With at least this many ballots in progress the CPUs are busy anyway, so the checkers and the writers wait for larger batches.
+const BUSY_THRESHOLD: usize = 16;
+/// Maximum number of voters notified in one transaction.
+const NOTIFY_BATCH_SIZE: i64 = 256;
+/// Delay before voters are notified, so that many are handled together and the database stays free for ballots.
+const NOTIFY_DELAY: Duration = Duration::from_millis(250);
+/// While the CPUs are busy with ballots, voters are notified this much later at most: each poll costs the notifier six statements,
+/// however few ballots it has.
+const BUSY_NOTIFY_DELAY: Duration = Duration::from_secs(5);
+
+/// The ballots of one poll in a batch.
+struct PollBatch {
+    poll: Arc<CastingPoll>,
+    jobs: Vec<BallotJob>,
+}
+
+impl PollBatch {
+    fn new(jobs: Vec<BallotJob>) -> Option<Self> {
+        let poll = jobs.first()?.open_poll.clone();
+        Some(Self { poll, jobs })
+    }
+
+    fn to_ballots(&self) -> PollBallots<'_> {
+        PollBallots { poll: &self.poll, ballots: self.jobs.iter().map(|job| &job.incoming).collect() }
+    }
+}
+
+/// Sends the reply. The ballot is processed even if the client has disconnected.
+fn send_reply(job: BallotJob, result: Result<String>) {
+    // Whoever has the reply may send the next ballot at once.
+    drop(job.in_flight);
+    let _ = job.reply_tx.send(result);
+}
+
+/// Replies to all jobs with the same failure.
+fn fail_jobs(jobs: Vec<BallotJob>, failure: impl Fn() -> Failure) {
+    for job in jobs {
+        send_reply(job, Err(failure()));
+    }
+}
+
+/// Runs one transaction for the ballots of several polls, and returns each poll with its result. If it fails, the polls are split
+/// and tried again, until the error reaches only the ballots of the poll that caused it.
+fn run_together<T>(
+    mut batches: Vec<PollBatch>,
+    run_transaction: &impl Fn(&[PollBatch]) -> Result<Vec<T>, Error>,
+) -> Vec<(PollBatch, T)> {
+    match run_transaction(&batches) {
+        Ok(results) => batches.into_iter().zip(results).collect(),
+        Err(error) if batches.len() > 1 && !is_outage(&error) => {
+            let second_half = batches.split_off(batches.len() / 2);
+            let mut results = run_together(batches, run_transaction);
+            results.extend(run_together(second_half, run_transaction));
+            results
+        }
+        Err(error) => {
+            fail_batch(batches.into_iter().flat_map(|batch| batch.jobs).collect(), error);
+            Vec::new()
+        }
+    }
+}
+
+/// Whether the database as a whole is unusable, so that trying poll by poll would only multiply the wait.
+const fn is_outage(error: &Error) -> bool {
+    matches!(
+        error,
+        Error::Internal(Fault::Store(
+            StoreError::Busy | StoreError::NoConnection(_) | StoreError::ReadOnly | StoreError::DiskFull(_)
+        ))
+    )
+}
+
+/// Checks queued ballots until the queue is closed.
+pub(super) fn run_checker(shared: &SharedState) {
+    let target_len = || if shared.in_flight.count() >= BUSY_THRESHOLD { CHECK_BATCHING.max_items } else { 1 };
+    let precheck = |batches: &[PollBatch]| transaction::read(&shared.service, |ctx| precheck_ballots(ctx, batches));
+    while let Some(groups) = shared.check_queue.take_batch(CHECK_BATCHING, target_len) {
+        let prechecked = run_together(groups.into_iter().filter_map(PollBatch::new).collect(), &precheck);
+        let jobs = prechecked.into_iter().flat_map(|(batch, results)| answer_known_ballots(batch.jobs, results));
+        verify_ballots(shared, jobs.collect());
+    }
+}
+
+/// Finds the ballots that are already logged or that the rules refuse. Without this step, anybody could make the service verify
+/// the proofs of ballots that it would refuse anyway.
+fn precheck_ballots(ctx: &mut Context<'_>, batches: &[PollBatch]) -> Result<Vec<log::DryRun>, Error> {
+    let to_key = |job: &BallotJob| (job.incoming.credential, job.incoming.digest);
+    let polls: Vec<_> = batches.iter().map(|batch| (batch.poll.poll_id(), batch.jobs.iter().map(to_key).collect())).collect();
+    log::dry_run(ctx, &polls)
+}
+
+/// Replies to the ballots whose fate the precheck has found, and returns the others.
+fn answer_known_ballots(jobs: Vec<BallotJob>, results: log::DryRun) -> Vec<BallotJob> {
+    let mut remaining_jobs = Vec::new();
+    for (job, result) in jobs.into_iter().zip(results) {
+        match result.transpose() {
+            None => remaining_jobs.push(job),
+            Some(leaf) => send_receipt(job, leaf),
+        }
+    }
+    remaining_jobs
+}
+
+fn send_receipt(job: BallotJob, leaf: Result<Leaf, Refusal>) {
+    let receipt = leaf.map_err(Failure::from).and_then(|leaf| Ok(cast::sign_receipt(&job.open_poll, leaf)?.to_string()));
+    send_reply(job, receipt);
+}
+
+/// Verifies the proofs of ballots of any polls, and queues the valid ones for writing.
+fn verify_ballots(shared: &SharedState, jobs: Vec<BallotJob>) {
+    let (hinted, unhinted): (Vec<BallotJob>, Vec<BallotJob>) = jobs.into_iter().partition(|job| job.hints.is_some());
+    for (job, verdict) in verify_batch(shared, hinted).into_iter().chain(unhinted.into_iter().map(verify_single)) {
+        let poll = job.open_poll.clone();
+        match verdict {
+            Err(fault) => {
+                tracing::debug!(%fault, "a ballot was refused");
+                send_reply(job, Err(Refusal::BallotFalse.into()));
+            }
+            // The write queue has room for all ballots in progress, so `push` fails only during shutdown.
+            Ok(()) => match shared.write_queue.push(poll.poll_id(), job) {
+                Ok(()) => shared.service.metrics().record_checked_ballot(),
+                Err(job) => send_reply(job, Err(Code::Busy.into())),
+            },
+        }
+    }
+}
+
+/// Verifies the ballots. Those that have hints are verified together in one batch.
+fn verify_batch(shared: &SharedState, jobs: Vec<BallotJob>) -> Vec<(BallotJob, Result<(), BallotFault>)> {
+    if jobs.is_empty() {
+        return Vec::new();
+    }
+    let Ok(mut rng) = transaction::new_rng() else {
+        fail_jobs(jobs, || Code::Busy.into());
+        return Vec::new();
+    };
+    let batch: Vec<_> = jobs.iter().map(BallotJob::to_submission).collect();
+    let verdicts = admit_batch(&batch, &mut rng);
+    let mut results = Vec::new();
+    for (job, (verdict, hints)) in jobs.into_iter().zip(verdicts) {
+        if hints.is_err() {
+            shared.limiter.penalize((job.open_poll.poll_id().to_owned(), job.incoming.credential.to_string()));
+        }
+        results.push((job, verdict));
+    }
+    results
+}
+
+fn verify_single(job: BallotJob) -> (BallotJob, Result<(), BallotFault>) {
+    let verdict = check_listed(&job.open_poll.election, &job.open_poll.area_credentials, job.incoming.ballot.as_bytes());
+    (job, verdict.map(drop))
+}
+
+/// Writes valid ballots until the queue is closed. All polls share its transactions. It waits for no log, and leaves the ballots of
+/// a locked one to [`run_poll_writer`].
+pub(super) fn run_shared_writer(shared: &SharedState) {
+    while let Some(groups) = shared.write_queue.take_batch(WRITE_BATCHING, || target_write_len(shared)) {
+        for job in write_ballots(shared, groups, Locking::Skip) {
+            let poll = job.open_poll.clone();
+            if let Err(job) = shared.locked_queue.push(poll.poll_id(), job) {
+                send_reply(job, Err(Code::Busy.into()));
+            }
+        }
+    }
+}
+
+/// Waits for locked logs and writes their ballots, one poll at a time, until the queue is closed. No other of these writers takes
+/// that poll meanwhile, so a locked log blocks one at most.
+pub(super) fn run_poll_writer(shared: &SharedState) {
+    while let Some((reservation, jobs)) = shared.locked_queue.take_poll(WRITE_BATCHING.max_items) {
+        // A frozen instance may hold hundreds of logs. Waiting for each in turn would keep the sound polls behind them.
+        let has_waited = reservation.since.elapsed() >= shared.service.pool().timeout();
+        let skipped = write_ballots(shared, vec![jobs], if has_waited { Locking::Skip } else { Locking::Wait });
+        fail_jobs(skipped, || Code::Busy.into());
+    }
+}
+
+/// A writer waits until half of the ballots in progress can be written. Meanwhile, the checkers work on the other half.
+fn target_write_len(shared: &SharedState) -> usize {
+    match shared.in_flight.count() {
+        ..BUSY_THRESHOLD => 1,
+        count => count / 2,
+    }
+}
+
+/// Appends the ballots of each poll to its log, and sends the receipts after the commit. Returns the skipped ballots.
+fn write_ballots(shared: &SharedState, groups: Vec<Vec<BallotJob>>, locking: Locking) -> Vec<BallotJob> {
+    let service = &shared.service;
+    let commit = |batches: &[PollBatch]| {
+        let ballots: Vec<_> = batches.iter().map(PollBatch::to_ballots).collect();
+        let (committed, turn) = transaction::write(service, |ctx| -> Result<_, Error> {
+            let committed = cast::commit_batches(ctx, &ballots, locking)?;
+            Ok((committed, shared.write_turns.fetch_add(1, Ordering::SeqCst)))
+        })?;
+        if committed.iter().any(Option::is_some) {
+            service.metrics().record_ballot_commit();
+        }
+        for batch in committed.iter().flatten() {
+            service.written_heads().remember(batch.head.clone(), turn);
+        }
+        Ok(committed)
+    };
+    let mut skipped = Vec::new();
+    for (batch, committed) in run_together(groups.into_iter().filter_map(PollBatch::new).collect(), &commit) {
+        let Some(committed) = committed else {
+            skipped.extend(batch.jobs);
+            continue;
+        };
+        for (job, leaf) in batch.jobs.into_iter().zip(committed.leaves) {
+            send_receipt(job, leaf);
+        }
+    }
+    wake_notifier(shared);
+    skipped
+}
+
+/// Sends an error for each ballot of a batch that could not be written. None was logged, so callers can safely retry.
+fn fail_batch(jobs: Vec<BallotJob>, error: Error) {
+    match error {
+        Error::Refused(refusal) => fail_jobs(jobs, || refusal.into()),
+        Error::Internal(fault) => {
+            tracing::error!(%fault, ballots = jobs.len(), "ballots could not be taken");
+            fail_jobs(jobs, || Code::Busy.into());
+        }
+        _ => fail_jobs(jobs, || Code::Busy.into()),
+    }
+}
+
+fn wake_notifier(shared: &SharedState) {
+    // The signal is for all polls. A full queue means that it is already pending.
+    let _ = shared.notify_queue.push("", ());
+}
+
+/// Notifies voters that their ballots were logged, until the queue closes. Starts with notifications left from before a restart.
+pub(super) fn run_notifier(shared: &SharedState) {
+    wake_notifier(shared);
+    let mut put_off_at = None;
+    // The queue holds only one signal, so the batch is never full and the whole delay passes.
+    while shared.notify_queue.take_batch(Batching { max_items: usize::MAX, max_delay: NOTIFY_DELAY }, || usize::MAX).is_some() {
+        put_off_at = put_off_notifications(put_off_at, shared.in_flight.count(), Instant::now());
+        match put_off_at {
+            Some(_) => wake_notifier(shared),
+            None => notify_pending_voters(shared),
+        }
+    }
+}
+
+/// Returns since when the notifications have been put off, or `None` if they have to go out now.
+fn put_off_notifications(since: Option<Instant>, ballots_in_flight: usize, now: Instant) -> Option<Instant> {
+    let since = since.unwrap_or(now);
+    (ballots_in_flight >= BUSY_THRESHOLD && now.duration_since(since) < BUSY_NOTIFY_DELAY).then_some(since)
+}
+
+fn notify_pending_voters(shared: &SharedState) {
+    loop {
+        match transaction::write(&shared.service, |ctx| cast::send_cast_notifications(ctx, NOTIFY_BATCH_SIZE)) {
+            Ok(true) => {}
+            Err(Error::Internal(fault)) => return tracing::error!(%fault, "voters could not be told"),
+            Ok(false) | Err(_) => return,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_busy_instance_puts_notifications_off_for_five_seconds_at_most() {
+        let list_rounds = |ballots_in_flight| {
+            let (start, mut since) = (Instant::now(), None);
+            Vec::from_iter((0..13).filter(|second| {
+                since = put_off_notifications(since, ballots_in_flight, start + Duration::from_secs(*second));
+                since.is_none()
+            }))
+        };
+        assert_eq!(list_rounds(BUSY_THRESHOLD), [5, 11]);
+        assert_eq!(list_rounds(BUSY_THRESHOLD - 1).len(), 13);
+    }
+}

@@ -1,0 +1,42 @@
+//! Checks the audit logs. `doctor` reads every entry; a running service reads those that came since its last check.
+
+use yepiao_flows::accounts::audit::{self, ChainStatus};
+use yepiao_flows::accounts::audit_progress::{self, AuditProgress};
+use yepiao_store::Connection;
+
+use crate::background::checks::database::{LOOK_AT_DATABASE, REPORT_TAMPERING};
+use crate::background::checks::finding::Subject;
+use crate::background::checks::{Finding, Setup, Topic};
+
+/// A running service sums up more intact logs than this in one finding, so that the others can be seen.
+const MAX_LISTED_LOGS: usize = 20;
+
+pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
+    let checked = if setup.is_running {
+        audit_progress::verify_new_entries(conn, MAX_LISTED_LOGS)
+    } else {
+        audit::verify(conn).map(|chains| AuditProgress { log_count: chains.len(), chains })
+    };
+    let AuditProgress { log_count, chains } = match checked {
+        Ok(progress) => progress,
+        Err(error) => return vec![Subject(Topic::AuditLog, ["操作日志", "audit log"]).failed(&error, LOOK_AT_DATABASE)],
+    };
+    let unlisted = log_count.saturating_sub(chains.len());
+    let state = [format!("{unlisted} 份完整"), format!("{unlisted} are intact")];
+    let summary = (unlisted > 0).then(|| Subject(Topic::AuditLog, ["操作日志", "audit logs"]).good(state));
+    summary.into_iter().chain(chains.iter().map(describe)).collect()
+}
+
+fn describe(chain: &ChainStatus) -> Finding {
+    let zh = if chain.id == audit::SERVICE_CHAIN {
+        "系统的操作日志".into()
+    } else {
+        format!("小区的操作日志 {}", chain.id)
+    };
+    let en = format!("audit log {}", chain.id);
+    let (subject, count, head) = (Subject(Topic::AuditLog, [&zh, &en]), chain.valid_entry_count, &chain.head_digest);
+    match chain.fault {
+        None => subject.good([format!("{count} 条，完整。校验值 {head}"), format!("{count} entries, {head}")]),
+        Some(cause) => subject.bad([format!("断在 {count} {cause}；"), format!("broken at {count} {cause}; ")], REPORT_TAMPERING),
+    }
+}

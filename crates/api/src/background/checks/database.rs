@@ -1,0 +1,252 @@
+//! Checks the database, and what is stored in it.
+
+use yepiao_election::language::Text;
+use yepiao_flows::accounts::estate_rules::holidays;
+use yepiao_flows::base::clock;
+use yepiao_flows::upkeep::moving;
+use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_flows::voting::polls::{self, MissingHolidays};
+use yepiao_store::base::identity::{self, Identity};
+use yepiao_store::voting::restoration;
+use yepiao_store::{self as store, Connection, Link, StoreError};
+
+use crate::background::checks::finding::Subject;
+use crate::background::checks::{Finding, Setup, Topic, audit_logs, backup, sms};
+use crate::state::clock::describe_time;
+
+/// The advice for a query that failed.
+pub(super) const LOOK_AT_DATABASE: Text =
+    ["请检查数据库是否在运行、磁盘有没有空间", "see that the database runs and that its disk has room"];
+/// The advice for a database that somebody has changed by hand.
+pub(super) const REPORT_TAMPERING: Text = [
+    "数据库可能被人改过。请留好现在的数据库和所有备份，告诉街道、社区",
+    "somebody may have changed the database: keep it and all backups, and tell the supervisor",
+];
+
+pub(super) fn check(setup: &Setup<'_>, database: Result<(Connection, Link), String>) -> Vec<Finding> {
+    let subject = Subject(Topic::Database, ["数据库", "database"]);
+    let (mut connection, link) = match database {
+        Ok(database) => database,
+        Err(cause) if setup.is_running => return vec![subject.failed(&cause, LOOK_AT_DATABASE)],
+        Err(cause) => return vec![subject.bad([&cause, &cause], ["", ""])],
+    };
+    let conn = &mut connection;
+    let mut findings = Vec::new();
+    if link.is_unencrypted() {
+        findings.push(subject.note(
+            ["到数据库的连接没有加密（TLS）。", "it is reached without TLS. "],
+            [
+                "不是专用网络的话，请在地址里加上 sslmode=verify-full",
+                "Unless the network is private, add sslmode=verify-full to its URL",
+            ],
+        ));
+    }
+    match check_form(conn) {
+        Ok(good) => findings.push(good),
+        // The other checks need the tables of this version.
+        Err(bad) => return [findings, vec![*bad]].concat(),
+    }
+    findings.extend(super::keys::check(conn, setup));
+    findings.extend(super::alerts::check(conn, setup));
+    findings.extend(super::time_stamps::check(conn, setup));
+    findings.extend(backup::check_origin(conn, setup));
+    findings.push(check_guards(conn));
+    if !setup.is_brief {
+        findings.extend(backup::check_room(conn, setup));
+        findings.extend(audit_logs::check(conn, setup));
+    }
+    findings.extend(sms::check_sending(conn, setup));
+    findings.extend(super::budgets::check(conn, setup));
+    findings.push(check_clock(conn, setup));
+    findings.push(check_writing(conn));
+    findings.extend(check_identity(conn, setup.replication));
+    findings.push(check_restoration(conn));
+    findings.extend(check_move(conn));
+    if !setup.is_brief {
+        findings.extend(check_holidays(conn, setup));
+    }
+    findings
+}
+
+fn check_form(conn: &mut Connection) -> Result<Finding, Box<Finding>> {
+    let subject = Subject(Topic::Database, ["数据库版本", "form"]);
+    let bad = match store::pending_names(conn) {
+        Ok(pending) if pending.is_empty() => return Ok(subject.good(["最新", "this program's"])),
+        Ok(pending) => {
+            let names = pending.join(", ");
+            subject.bad(["", ""], [format!("请运行 yepiao migrate： {names}"), format!("run yepiao migrate: {names}")])
+        }
+        Err(fault) => subject.failed(&fault, ["请使用最后更新过这个数据库的程序版本", "use the version that last migrated it"]),
+    };
+    Err(Box::new(bad))
+}
+
+fn check_guards(conn: &mut Connection) -> Finding {
+    let subject = Subject(Topic::Database, ["记录的防改保护", "guards of the log"]);
+    match store::missing_guards(conn) {
+        Ok(missing) if missing.is_empty() => subject.good(["有", "there"]),
+        Ok(missing) => subject.failed(&missing.join(", "), REPORT_TAMPERING),
+        Err(error) => subject.failed(&error, LOOK_AT_DATABASE),
+    }
+}
+
+/// Checks whether the machine's time can be believed.
+fn check_clock(conn: &mut Connection, setup: &Setup<'_>) -> Finding {
+    let (subject, [local_now, now]) = (Subject(Topic::Clock, ["时间", "clock"]), describe_time(setup.now));
+    let detect_jump = if setup.is_running { clock::detect_runtime_jump } else { clock::detect_long_downtime };
+    match if setup.has_test_clock { Ok(None) } else { detect_jump(conn, setup.now) } {
+        Ok(None) => subject.good([&local_now, &now]),
+        Ok(Some(seen)) => {
+            let [local_seen, seen] = describe_time(seen);
+            subject.bad(
+                [
+                    format!("{local_now} 离上次运行太远，表决都停着。"),
+                    format!("{now} is far from when the service last ran, and all polls wait. "),
+                ],
+                [
+                    format!("时间不对就改正；对的话运行 yepiao admin confirm-clock。上次是{local_seen}"),
+                    format!("Set it if it is wrong; if it is right, run yepiao admin confirm-clock. The last time was {seen}"),
+                ],
+            )
+        }
+        Err(error) => subject.failed(&error, LOOK_AT_DATABASE),
+    }
+}
+
+fn check_writing(conn: &mut Connection) -> Finding {
+    let subject = Subject(Topic::Database, ["数据库写入", "writing"]);
+    match store::check_writable(conn) {
+        // A busy database is one to which others are writing.
+        Ok(()) | Err(StoreError::Busy) => subject.good(["可以", "the database takes changes"]),
+        Err(StoreError::ReadOnly) => subject.bad(
+            ["数据库是只读的，不能登录，也不能投票。", "the database is read-only: nobody can sign in or vote. "],
+            ["请连接主库，或者解除只读", "Connect to the primary, or let it take changes again"],
+        ),
+        Err(error) => subject.failed(&error, LOOK_AT_DATABASE),
+    }
+}
+
+/// Checks whether the database is a copy that no service has seen yet, and whether a failover would be handled as the operator
+/// thinks.
+fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Finding> {
+    let (subject, mut findings) = (Subject(Topic::Database, ["备份和备库", "copies and standbys"]), Vec::new());
+    // A standby does not tell its timeline, and is reported as read-only.
+    if store::is_read_only(conn).unwrap_or(true) {
+        return findings;
+    }
+    let current = Identity::query(conn);
+    match identity::compare(conn, current.as_ref()) {
+        Ok(change) if replication.may_have_lost_entries(change) => findings.push(subject.bad(
+            ["这是备份或者刚升为主库的备库，可能缺少选票：", "this is a backup or a promoted standby and may lack votes: "],
+            ["进行中的表决要等 yepiao admin resume", "polls will wait for yepiao admin resume"],
+        )),
+        Ok(_) => {}
+        Err(error) => findings.push(subject.failed(&error, LOOK_AT_DATABASE)),
+    }
+    if current.is_some_and(|current| !current.can_detect_failover()) {
+        findings.push(subject.note(
+            ["数据库不提供时间线，发现不了主备切换：", "the server does not tell its timeline, so a failover goes unnoticed: "],
+            ["每次切换以后请运行 yepiao restore", "run yepiao restore after each"],
+        ));
+    }
+    if replication == Replication::Synchronous && !store::waits_for_standby(conn).unwrap_or(false) {
+        findings.push(subject.note(
+            [
+                "--replication 是 synchronous，但数据库提交时不等备库（synchronous_standby_names、synchronous_commit）：切换可能丢票；",
+                "--replication is synchronous, but commits wait for no standby (synchronous_standby_names, synchronous_commit): a \
+                 failover may lose votes; ",
+            ],
+            ["请设置同步备库，或者去掉 --replication", "set up a synchronous standby, or leave out --replication"],
+        ));
+    }
+    findings
+}
+
+/// Reports a database on which no service starts because of a move.
+fn check_move(conn: &mut Connection) -> Option<Finding> {
+    let subject = Subject(Topic::Database, ["搬迁", "move"]);
+    match moving::find_startup_blocker(conn) {
+        Ok(obstacle) => obstacle.map(|advice| subject.bad(["", ""], advice)),
+        Err(error) => Some(subject.failed(&error, LOOK_AT_DATABASE)),
+    }
+}
+
+/// Checks whether a restored database waits for checkpoints, and of which polls.
+fn check_restoration(conn: &mut Connection) -> Finding {
+    let subject = Subject(Topic::Database, ["恢复标记", "restoration mark"]);
+    match restoration::oldest_pending_time(conn).and_then(|mark| Ok((mark, restoration::waiting_polls(conn)?))) {
+        Ok((None, _)) => subject.good(["没有", "none"]),
+        Ok((Some(_), waiting)) if waiting.is_empty() => subject
+            .bad(["有，但没有表决在等：", "there, and no poll waits: "], ["运行 yepiao admin resume", "run yepiao admin resume"]),
+        Ok((Some(_), waiting)) => {
+            let polls = waiting.join(", ");
+            subject.bad(
+                ["有：", "there: "],
+                [
+                    format!("这些表决停着，请照使用说明运行 yepiao admin resume：{polls}"),
+                    format!("these polls go on when their last signed checkpoint is given (yepiao admin resume FILE…): {polls}"),
+                ],
+            )
+        }
+        Err(error) => subject.failed(&error, LOOK_AT_DATABASE),
+    }
+}
+
+/// Checks whether new polls, and those that run, have the holidays of the years that their dates may reach.
+fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
+    let subject = Subject(Topic::Holidays, ["放假安排", "holidays"]);
+    let table = match &setup.holidays {
+        Ok(table) => *table,
+        Err(cause) => return vec![subject.bad([cause, cause], ["", ""])],
+    };
+    let known_gaps = setup.holiday_gaps.and_then(|gaps| gaps.recall(setup.now));
+    let gaps_to_renew = setup.holiday_gaps.filter(|_| known_gaps.is_none());
+    let (polls, year_for_new_polls) = match polls::find_missing_holidays(conn, setup.now, table, known_gaps) {
+        Ok(missing) => missing,
+        Err(error) => return vec![subject.failed(&error, LOOK_AT_DATABASE)],
+    };
+    if let Some(gaps) = gaps_to_renew {
+        gaps.remember(setup.now, &polls);
+    }
+    let mut findings = Vec::from_iter(year_for_new_polls.map(|year| {
+        let state = [
+            format!("还没有 {year} 年的，新的表决到时算不出期限。"),
+            format!("{year} is missing, and new polls will not know when periods end. "),
+        ];
+        let advice = [
+            "国务院每年 11 月公布下一年的；公布以后，请在“系统”的“放假安排”里录入",
+            "The State Council announces each year in November before; then enter it under “System”, “Holidays”",
+        ];
+        // Only a running service says that it is bad, which alerts the operator. Scripts depend on the exit code of `doctor`.
+        if setup.is_running && holidays::is_urgent(year, setup.now) {
+            subject.bad(state, advice)
+        } else {
+            subject.note(state, advice)
+        }
+    }));
+    for MissingHolidays { poll, year, is_fixable } in &polls {
+        let (zh, en) = (format!("放假安排 {poll}"), format!("holidays {poll}"));
+        let subject = Subject(Topic::Holidays, [&zh, &en]);
+        findings.push(if *is_fixable {
+            subject.note(
+                [format!("{year} 年的没有，会算不出期限。"), format!("{year} is missing in its rules. ")],
+                [
+                    "先录入这一年，再请组长退回草案、重新公示名册",
+                    "Enter the year, then the chair goes back to the draft and publishes the roll again",
+                ],
+            )
+        } else {
+            subject.note(
+                [format!("{year} 年的没有，规则已经定了："), format!("{year} is missing in its rules, which stand: ")],
+                [
+                    "到时不会自动进行，由组长写明理由后办理，理由会公开",
+                    "nothing happens by itself then; the chair goes on with a reason that becomes public",
+                ],
+            )
+        });
+    }
+    if findings.is_empty() {
+        findings.push(subject.good(["够用", "long enough"]));
+    }
+    findings
+}

@@ -1,0 +1,24 @@
+//! Remembers which polls lack holidays, so that a running service reads all polls only once an hour.
+
+use std::sync::{Mutex, PoisonError};
+
+use yepiao_election::time::HOUR_MS;
+use yepiao_flows::voting::polls::MissingHolidays;
+use yepiao_store::Millis;
+
+/// When all running polls were last read, and the ids of those that lacked a year.
+#[derive(Debug, Default)]
+pub struct HolidayGaps(Mutex<Option<(Millis, Vec<String>)>>);
+
+impl HolidayGaps {
+    /// The polls that are worth another look. `None` if it is time to read all.
+    pub(super) fn recall(&self, now: Millis) -> Option<Vec<String>> {
+        let known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        known.as_ref().filter(|(at, _)| (0..HOUR_MS).contains(&now.saturating_sub(*at))).map(|(_, ids)| ids.clone())
+    }
+
+    pub(super) fn remember(&self, now: Millis, polls: &[MissingHolidays]) {
+        let ids = polls.iter().map(|missing| missing.poll.clone()).collect();
+        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some((now, ids));
+    }
+}

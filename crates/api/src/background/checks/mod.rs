@@ -1,0 +1,138 @@
+//! The checks of a service's settings, machine and database. `yepiao doctor` prints them, and the desk's page 系统 shows them.
+//!
+//! Scripts read the English lines of `doctor`, so their subjects and states keep the words that were released.
+
+mod alerts;
+mod audit_logs;
+mod backup;
+mod budgets;
+mod certificate;
+mod database;
+mod finding;
+mod holiday_gaps;
+mod keys;
+mod running;
+mod sms;
+mod time_stamps;
+
+use std::path::Path;
+
+pub use finding::{Finding, Level, Topic};
+pub use running::{Report, report};
+pub(crate) use running::{ReportCache, run_brief};
+use yepiao_election::language::Text;
+use yepiao_election::rules::HolidayTable;
+use yepiao_flows::base::budgets::Limits;
+use yepiao_flows::base::vault::Vault;
+use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_store::{Connection, Link, Millis};
+
+use crate::background::checks::finding::Subject;
+use crate::background::disk::{DiskSpace, FreeSpace};
+use crate::outside::gateway::SmsSender;
+use crate::{BackupFolder, Site};
+
+/// The advice for a setting that cannot be used.
+const CORRECT_SETTING: Text = ["请改正这项设置", "correct this setting"];
+
+/// The settings of the service that is checked. An `Err` says why a setting cannot be used.
+pub struct Setup<'s> {
+    pub now: Millis,
+    pub has_test_clock: bool,
+    /// Whether the service itself asks. It then knows that it has not been switched off.
+    pub is_running: bool,
+    /// Whether the checks may connect to the public address and to the SMS provider.
+    pub may_connect: bool,
+    /// Whether to leave out the checks that cost more with more estates.
+    pub is_brief: bool,
+    pub has_alert_webhook: Result<bool, Text<String>>,
+    pub has_stamp_authority: Result<bool, Text<String>>,
+    pub public_url: &'s str,
+    pub https_ca_file: Option<&'s Path>,
+    pub site: &'s Site,
+    pub proxy_count: u8,
+    pub database_url: &'s str,
+    pub replication: Replication,
+    pub budgets: Limits,
+    pub backup_folder: Option<&'s BackupFolder>,
+    pub holidays: Result<Option<&'s HolidayTable>, String>,
+    /// What a running service remembers of its last look at all polls.
+    pub holiday_gaps: Option<&'s holiday_gaps::HolidayGaps>,
+    pub secrets: Result<KeyedSetup<'s>, String>,
+}
+
+/// The settings that can only be checked with the secrets.
+pub struct KeyedSetup<'s> {
+    pub is_test: bool,
+    pub vault: &'s Vault,
+    pub sms: Result<&'s SmsSender, String>,
+    pub has_real_names: Result<bool, String>,
+}
+
+/// Runs all checks. `database` is a connection that is in no transaction, or the reason why there is none.
+pub fn run_all(setup: &Setup<'_>, database: Result<(Connection, Link), String>) -> Vec<Finding> {
+    let mut findings = check_secrets(setup);
+    let site = Subject(Topic::Site, ["网站信息", "about the site"]);
+    findings.extend(setup.site.findings().into_iter().map(|words| site.explained(Level::Note, words)));
+    findings.extend(check_proxies(setup));
+    findings.push(certificate::check(setup));
+    findings.extend(check_disk(["数据库的磁盘", "disk of the database"], DiskSpace::for_database(setup.database_url)));
+    findings.extend(check_disk(["临时文件的磁盘", "disk of temporary files"], DiskSpace::for_temp_files()));
+    let backup_disk = setup.backup_folder.and_then(|folder| DiskSpace::for_folder(folder.path()));
+    findings.extend(check_disk(["备份的磁盘", "disk of backups"], backup_disk));
+    findings.push(backup::check(setup));
+    findings.extend(database::check(setup, database));
+    sms::drop_contradicted(&mut findings);
+    // Secrets that can be read are not good if the database needs others.
+    if findings.iter().any(|finding| finding.topic == Topic::Secrets && finding.level == Level::Bad) {
+        findings.retain(|finding| finding.topic != Topic::Secrets || finding.level != Level::Good);
+    }
+    findings
+}
+
+/// Checks the secrets, and the settings that need them.
+fn check_secrets(setup: &Setup<'_>) -> Vec<Finding> {
+    let subject = Subject(Topic::Secrets, ["密钥", "secrets"]);
+    let keyed = match &setup.secrets {
+        Ok(keyed) => keyed,
+        Err(cause) => return vec![subject.bad([cause, cause], ["", ""])],
+    };
+    let mut findings = vec![subject.good(if keyed.is_test { ["测试用", "for tests"] } else { ["正式", "for production"] })];
+    findings.extend(sms::check(setup, &keyed.sms));
+    let subject = Subject(Topic::RealNames, ["实名认证", "real-name service"]);
+    findings.push(match &keyed.has_real_names {
+        Ok(true) => subject.good(["有", "there"]),
+        Ok(false) => subject.good(["不使用", "none (no --identity-url)"]),
+        Err(cause) => subject.failed(cause, CORRECT_SETTING),
+    });
+    findings
+}
+
+/// Checks that the proxy which has to do TLS is known.
+fn check_proxies(setup: &Setup<'_>) -> Option<Finding> {
+    (setup.public_url.starts_with("https://") && setup.proxy_count == 0).then(|| {
+        Subject(Topic::Proxy, ["代理", "proxy"]).note(
+            ["--proxies 是 0。", "--proxies is 0. "],
+            [
+                "前面的代理写 X-Forwarded-For 的话，请设为 1，否则全体业主共用一个访问限额",
+                "If the proxy in front adds to X-Forwarded-For, say --proxies 1, or all owners share one rate limit",
+            ],
+        )
+    })
+}
+
+fn check_disk(name: Text<&str>, disk: Option<DiskSpace>) -> Option<Finding> {
+    let (subject, disk) = (Subject(Topic::Disk, name), disk?);
+    let (free_mib, folder) = (disk.free_bytes >> 20, disk.folder.display());
+    let free = if free_mib < 2048 { format!("还剩 {free_mib} MB") } else { format!("还剩 {} GB", free_mib >> 10) };
+    let level = match disk.free_space_level() {
+        FreeSpace::Enough => return Some(subject.good([free, format!("{free_mib} MiB free")])),
+        FreeSpace::Low => Level::Note,
+        FreeSpace::Full => Level::Bad,
+    };
+    Some(subject.finding(
+        level,
+        [format!("{free}；"), format!("{free_mib} MiB free; ")],
+        [format!("请腾出空间：{folder}"), format!("make room in {folder}")],
+    ))
+}

@@ -1,0 +1,76 @@
+//! Runs the checks inside a running service, and keeps the result for a while.
+
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+use yepiao_store::{self as store, Connection, Millis};
+
+use crate::background::checks::holiday_gaps::HolidayGaps;
+use crate::background::checks::{Finding, KeyedSetup, Setup, run_all};
+use crate::state::service::Service;
+
+/// How long a report is reused. The checks ask other machines.
+const MAX_REPORT_AGE_MS: Millis = 5 * 60_000;
+const STATEMENT_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// The findings of one run.
+#[derive(Debug, Clone)]
+pub struct Report {
+    pub checked_at: Millis,
+    pub findings: Vec<Finding>,
+}
+
+/// The latest report. It is locked while the checks run, so that they never run twice at once.
+#[derive(Debug, Default)]
+pub struct ReportCache(Mutex<Option<Report>>, HolidayGaps);
+
+/// Returns a recent report, or a new one if `must_be_new` is set. This can block for seconds.
+pub fn report(service: &Service, must_be_new: bool) -> Report {
+    let mut latest = service.reports().0.lock().unwrap_or_else(PoisonError::into_inner);
+    let now = service.now();
+    let is_recent = |report: &&Report| (0..MAX_REPORT_AGE_MS).contains(&now.saturating_sub(report.checked_at));
+    if let Some(report) = latest.as_ref().filter(is_recent).filter(|_| !must_be_new) {
+        return report.clone();
+    }
+    latest.insert(Report { checked_at: now, findings: run(service, now, false) }).clone()
+}
+
+/// Runs the checks that ask no other machine, and cost the same however many estates there are.
+pub(crate) fn run_brief(service: &Service) -> Vec<Finding> {
+    run(service, service.now(), true)
+}
+
+fn run(service: &Service, now: Millis, is_brief: bool) -> Vec<Finding> {
+    let setup = Setup {
+        now,
+        has_test_clock: service.clock().is_movable(),
+        is_running: true,
+        may_connect: !is_brief,
+        is_brief,
+        has_alert_webhook: Ok(service.alert_webhook().is_some()),
+        has_stamp_authority: Ok(service.stamp_authority().is_some()),
+        public_url: service.public_url(),
+        https_ca_file: service.https_ca_file(),
+        site: service.site(),
+        proxy_count: service.proxy_count(),
+        database_url: service.database_url(),
+        replication: service.replication(),
+        budgets: service.budget_limits(),
+        backup_folder: service.backup_folder(),
+        holidays: Ok(service.holidays()),
+        holiday_gaps: Some(&service.reports().1),
+        secrets: Ok(KeyedSetup {
+            is_test: service.has_test_secrets(),
+            vault: service.vault(),
+            sms: Ok(service.sms()),
+            has_real_names: Ok(service.identity_service().is_configured()),
+        }),
+    };
+    // Connecting would put an empty database in the place of a file that is gone.
+    if let Some(path) = store::sqlite_path(service.database_url()).filter(|path| store::is_sqlite_file_missing(path)) {
+        return run_all(&setup, Err(format!("{path} 不见了 (the file is gone)")));
+    }
+    // A connection of its own leaves the pool to the voters.
+    let database = Connection::open_with_timeout(service.database_url(), Some(STATEMENT_TIMEOUT));
+    run_all(&setup, database.map_err(|error| error.to_string()))
+}

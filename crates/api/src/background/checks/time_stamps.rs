@@ -1,0 +1,39 @@
+//! Checks whether the time-stamp authority answers. It reads what the last attempts left, because a stamp for a test costs money.
+
+use yepiao_election::time::DAY_MS;
+use yepiao_store::voting::time_stamp;
+use yepiao_store::{self as store, Connection, Millis};
+
+use crate::background::checks::database::LOOK_AT_DATABASE;
+use crate::background::checks::finding::Subject;
+use crate::background::checks::{Finding, Level, Setup, Topic};
+
+const SUBJECT: Subject<'static> = Subject(Topic::Clock, ["时间戳", "time stamps"]);
+
+/// There is no finding unless the operator has named an authority.
+pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Option<Finding> {
+    match &setup.has_stamp_authority {
+        Ok(false) => None,
+        Ok(true) => Some(describe_queue(conn, setup.now).unwrap_or_else(|error| SUBJECT.failed(&error, LOOK_AT_DATABASE))),
+        Err([zh, en]) => Some(SUBJECT.explained(Level::Bad, [zh, en])),
+    }
+}
+
+fn describe_queue(conn: &mut Connection, now: Millis) -> store::Result<Finding> {
+    let count = time_stamp::count_waiting(conn)?;
+    let Some((since, failure)) = time_stamp::find_oldest_failure(conn)? else {
+        return Ok(SUBJECT.good([format!("没有失败的申请，{count} 个在排队"), format!("no request has failed, {count} waiting")]));
+    };
+    Ok(SUBJECT.finding(
+        // Only a bad finding is pushed to the operator, and a short outage needs nobody.
+        if now.saturating_sub(since) < DAY_MS { Level::Note } else { Level::Bad },
+        [
+            format!("时间戳机构没有签发（{failure}），{count} 个在排队。"),
+            format!("the authority gave none ({failure}), {count} waiting. "),
+        ],
+        [
+            "表决和公告不受影响，系统会自己重试。请核对网址（--tsa-url）和在机构的余额",
+            "Nothing is held up, and they are asked for again. Check the address (--tsa-url) and your account there",
+        ],
+    ))
+}

@@ -1,0 +1,140 @@
+//! Caches records and archives in unnamed temporary files, which disappear when the service stops. A missing file is rebuilt from
+//! the database, even if another instance has built it before.
+
+use std::fs::File;
+use std::io::{self, Read as _, Seek as _};
+use std::os::unix::fs::FileExt as _;
+use std::sync::Arc;
+
+use yepiao_crypto::hash::{Digest, Hasher};
+use yepiao_flows::base::cache::Cached;
+use yepiao_flows::voting::counting::{self, OutputFiles, RecordStage};
+use yepiao_flows::{Error, write_error};
+
+use crate::Result;
+use crate::state::service::Service;
+use crate::state::transaction;
+
+/// Chunk size for reading and hashing a file.
+const CHUNK_BYTES: usize = 1 << 16;
+
+/// The kind of a poll's downloadable file.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum FileKind {
+    /// The archive of the count by people, `people.bel`.
+    People,
+    /// The archive of the count by area, `area.bel`.
+    Area,
+    /// The election record, `record.zip`.
+    Record,
+}
+
+/// A cached file with its digest and length.
+pub struct CachedFile {
+    file: File,
+    /// The SHA-256 digest of the file.
+    pub digest: Digest,
+    /// Length in bytes.
+    pub length: u64,
+}
+
+impl CachedFile {
+    /// Reads the file once to compute its digest and length.
+    pub fn new(mut file: File) -> io::Result<Self> {
+        file.rewind()?;
+        let (mut hasher, mut length) = (Hasher::default(), 0_u64);
+        let mut buffer = vec![0; CHUNK_BYTES];
+        loop {
+            let count = file.read(&mut buffer)?;
+            let Some(chunk) = buffer.get(..count).filter(|chunk| !chunk.is_empty()) else { break };
+            hasher.update(chunk);
+            length = length.saturating_add(u64::try_from(count).unwrap_or(u64::MAX));
+        }
+        Ok(Self { file, digest: hasher.finish(), length })
+    }
+
+    /// Copies the whole file to `out`. Several threads can call this at once.
+    pub fn copy_to(&self, out: &mut impl io::Write) -> io::Result<()> {
+        for offset in (0..self.length).step_by(CHUNK_BYTES) {
+            let mut buffer = vec![
+                0;
+                usize::try_from(self.length.saturating_sub(offset))
+                    .map_or(CHUNK_BYTES, |remaining| remaining.min(CHUNK_BYTES))
+            ];
+            self.file.read_exact_at(&mut buffer, offset)?;
+            out.write_all(&buffer)?;
+        }
+        Ok(())
+    }
+
+    /// Reads at most `max_len` bytes from `offset`. Can be called by several threads at once.
+    pub(super) fn read(&self, offset: u64, max_len: usize) -> io::Result<Vec<u8>> {
+        let mut buffer = vec![0; max_len];
+        let count = self.file.read_at(&mut buffer, offset)?;
+        buffer.truncate(count);
+        Ok(buffer)
+    }
+}
+
+impl Cached for CachedFile {
+    fn size_in_bytes(&self) -> usize {
+        usize::try_from(self.length).unwrap_or(usize::MAX)
+    }
+}
+
+/// The cached files of a poll.
+pub struct RecordFiles {
+    /// The stage of the record for which these files were built.
+    pub stage: RecordStage,
+    files: OutputFiles<Arc<CachedFile>>,
+}
+
+impl RecordFiles {
+    pub(super) fn new(stage: RecordStage, files: OutputFiles<File>) -> io::Result<Self> {
+        let OutputFiles { people, area, record } = files;
+        let to_cached_file = |file| CachedFile::new(file).map(Arc::new);
+        let files = OutputFiles { people: to_cached_file(people)?, area: to_cached_file(area)?, record: to_cached_file(record)? };
+        Ok(Self { stage, files })
+    }
+
+    pub const fn file(&self, kind: FileKind) -> &Arc<CachedFile> {
+        match kind {
+            FileKind::People => &self.files.people,
+            FileKind::Area => &self.files.area,
+            FileKind::Record => &self.files.record,
+        }
+    }
+}
+
+impl Cached for RecordFiles {
+    fn size_in_bytes(&self) -> usize {
+        let OutputFiles { people, area, record } = &self.files;
+        people.size_in_bytes().saturating_add(area.size_in_bytes()).saturating_add(record.size_in_bytes())
+    }
+}
+
+/// Returns the current files of a poll, and builds them if they are not cached. That takes seconds for 10,000 ballots.
+pub fn get_or_build_record(service: &Service, poll: &str) -> Result<Arc<RecordFiles>> {
+    let (cache, stage) = (&service.caches().files, transaction::read(service, |ctx| counting::current_record_stage(ctx, poll))?);
+    let files = cache.get_or_load(poll, || build_record(service, poll))?;
+    if files.stage == stage {
+        return Ok(files);
+    }
+    cache.discard(poll, &files);
+    Ok(cache.get_or_load(poll, || build_record(service, poll))?)
+}
+
+fn build_record(service: &Service, poll: &str) -> Result<RecordFiles, Error> {
+    let _slot = service.caches().record_loads.wait();
+    let (stage, files) = transaction::read(service, |ctx| {
+        Ok::<_, Error>((counting::current_record_stage(ctx, poll)?, counting::write_record(ctx, poll, create_temp_files()?)?))
+    })?;
+    service.metrics().record_load("record");
+    RecordFiles::new(stage, files).map_err(write_error)
+}
+
+/// Creates empty temporary files.
+pub(super) fn create_temp_files() -> Result<OutputFiles<File>, Error> {
+    let file = || tempfile::tempfile().map_err(write_error);
+    Ok(OutputFiles { people: file()?, area: file()?, record: file()? })
+}

@@ -1,0 +1,89 @@
+//! Checks once a second which counting steps are due, and runs them.
+
+use std::collections::HashMap;
+use std::time::{Duration, Instant};
+
+use actix_web::web;
+use yepiao_flows::voting::counting::{self, DueStep, RecordStage, Step};
+use yepiao_flows::{Error, Fault, write_error};
+
+use crate::Result;
+use crate::background::counting::records::{RecordFiles, create_temp_files};
+use crate::state::service::Service;
+use crate::state::transaction;
+
+/// Pause between two checks.
+const CHECK_INTERVAL: Duration = Duration::from_secs(1);
+/// Delay before a failed step is retried. It is long because each attempt can take minutes.
+const RETRY_DELAY: Duration = Duration::from_secs(60);
+
+/// Runs the counting steps that are due, until the service stops.
+pub(crate) async fn watch(service: web::Data<Service>) {
+    let mut retry_at = HashMap::new();
+    loop {
+        actix_web::rt::time::sleep(service.polling_interval(CHECK_INTERVAL)).await;
+        let service_clone = service.clone();
+        match web::block(move || run_due_steps(&service_clone, retry_at)).await {
+            Ok(remaining) => retry_at = remaining,
+            Err(_) => return,
+        }
+    }
+}
+
+/// Runs the steps that are due. Failures are logged; `retry_at` holds the time of the next attempt for each failed poll.
+fn run_due_steps(service: &Service, mut retry_at: HashMap<String, Instant>) -> HashMap<String, Instant> {
+    retry_at.retain(|_, at| *at > Instant::now());
+    let due_steps = match transaction::read(service, counting::list_due_steps) {
+        Ok(due) => due,
+        Err(failure) => {
+            tracing::error!(?failure, "what is to be counted cannot be read");
+            return retry_at;
+        }
+    };
+    for due in due_steps.into_iter().filter(|due| !retry_at.contains_key(&due.poll)).collect::<Vec<_>>() {
+        let (poll, step) = (&due.poll, due.step);
+        match run_step(service, &due) {
+            Ok(true) => tracing::info!(%poll, ?step, "counting went on"),
+            Ok(false) => {}
+            Err(failure) => {
+                tracing::error!(%poll, ?step, ?failure, "counting did not go on");
+                retry_at.extend(Instant::now().checked_add(RETRY_DELAY).map(|at| (poll.clone(), at)));
+            }
+        }
+    }
+    retry_at
+}
+
+/// Runs one step. Returns `false` if there was nothing to do, or another instance ran it first.
+fn run_step(service: &Service, due: &DueStep) -> Result<bool> {
+    let poll = due.poll.as_str();
+    match due.step {
+        Step::Begin => ignore_duplicate_step(transaction::write(service, |ctx| counting::begin(ctx, poll))),
+        Step::Tally => {
+            let Some(tally) = transaction::read(service, |ctx| counting::tally(ctx, poll))? else { return Ok(false) };
+            ignore_duplicate_step(transaction::write(service, |ctx| counting::save_tally(ctx, poll, &tally)))
+        }
+        Step::Decrypt => {
+            let decrypted = transaction::read(service, |ctx| counting::decrypt_result(ctx, poll, create_temp_files()?))?;
+            let Some(opened) = decrypted else { return Ok(false) };
+            let is_saved = ignore_duplicate_step(transaction::write(service, |ctx| counting::save_result(ctx, poll, &opened)))?;
+            if is_saved {
+                service.caches().files.insert(poll, RecordFiles::new(RecordStage::Counted, opened.files).map_err(write_error)?);
+            }
+            Ok(is_saved)
+        }
+    }
+}
+
+/// Returns `Ok(false)` if another instance ran the same step at the same time.
+fn ignore_duplicate_step(result: Result<bool, Error>) -> Result<bool> {
+    match result {
+        Err(error) if is_duplicate_error(&error) => Ok(false),
+        result => Ok(result?),
+    }
+}
+
+const fn is_duplicate_error(error: &Error) -> bool {
+    use yepiao_store::StoreError;
+    matches!(error, Error::Internal(Fault::Store(StoreError::Duplicate)))
+}

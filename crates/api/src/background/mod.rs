@@ -1,0 +1,10 @@
+//! Work that runs outside a request: the ballot queue, counting, timers, backups, checks, alerts and time stamps.
+
+pub mod alerts;
+pub mod backups;
+pub mod ballot_queue;
+pub mod checks;
+pub mod counting;
+pub mod disk;
+pub mod schedule;
+pub mod time_stamps;

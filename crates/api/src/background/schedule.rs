@@ -1,0 +1,265 @@
+//! The scheduler. Checks once a second which steps are due, using the same clock as requests.
+
+use std::collections::{HashSet, VecDeque};
+use std::time::Duration;
+
+use actix_web::web;
+use yepiao_flows::Error;
+use yepiao_flows::base::clock;
+use yepiao_flows::base::clock::ClockJump;
+use yepiao_flows::governance::lists::ending;
+use yepiao_flows::owners::rolls::{create, lookup};
+use yepiao_flows::upkeep::rehearsals;
+use yepiao_flows::upkeep::retention::erasure;
+use yepiao_flows::voting::casting::reminders;
+use yepiao_flows::voting::opening::schedule::{self, Timer};
+use yepiao_flows::voting::opening::voters;
+use yepiao_store::{self as store, Millis};
+
+use crate::background::disk;
+use crate::http::problem;
+use crate::state::clock::to_rfc3339;
+use crate::state::service::Service;
+use crate::state::transaction;
+
+/// Pause between two checks.
+const CHECK_INTERVAL: Duration = Duration::from_secs(1);
+/// Interval between two checks for expired personal data, on the service's clock. A check begins a pass over all communities,
+/// unless the last one is still under way.
+const ERASURE_INTERVAL_MS: Millis = 10 * 60 * 1000;
+/// So many communities are looked at when a pass begins. Then one follows in each round, because each costs a dozen statements.
+const FIRST_ERASURE_BATCH: usize = 10;
+/// So many lists are closed in one round, because each opens a roll and the polls must not wait.
+const LISTS_PER_ROUND: usize = 10;
+
+/// What one round leaves to the next.
+#[derive(Default)]
+struct Backlog {
+    /// The last timer of a full batch. More may be due behind it.
+    last_timer: Option<Timer>,
+    /// The time of the last check for expired personal data.
+    erasure_checked_at: Option<Millis>,
+    /// The communities that the current pass has not reached yet.
+    unchecked_communities: VecDeque<String>,
+    /// The lists that could not be closed. They are tried again once a minute, and keep no other list waiting.
+    failed_lists: HashSet<String>,
+    /// The last community whose older roll could not be indexed. Those behind it go on; it is tried again once a minute.
+    failed_index: String,
+}
+
+/// Runs scheduled steps when they are due, until the service stops.
+pub(crate) async fn run_scheduler(service: web::Data<Service>) {
+    let mut backlog = Backlog::default();
+    for tick in 0_u64.. {
+        if backlog.last_timer.is_none() {
+            actix_web::rt::time::sleep(service.polling_interval(CHECK_INTERVAL)).await;
+        }
+        let service_copy = service.clone();
+        // Persistent problems are logged only once a minute.
+        let should_log = tick.is_multiple_of(60);
+        let run_round = move || {
+            run_due_jobs(&service_copy, should_log, &mut backlog);
+            backlog
+        };
+        let Ok(next_backlog) = web::block(run_round).await else { return };
+        backlog = next_backlog;
+    }
+}
+
+/// Runs what is due now. Failed steps are logged and retried at the next check.
+fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
+    let last_timer = backlog.last_timer.take();
+    if should_log {
+        disk::log_low_space(service);
+    }
+    // Errors are ignored here. If the database is unreachable, the next step fails too and logs the error.
+    if let Ok(sessions @ 1..) = service.pool().with_connection(store::end_stalled_sessions) {
+        tracing::warn!(sessions, "ended the database sessions of an instance that stopped while it held locks");
+    }
+    match check_clock(service) {
+        Ok(None) => {}
+        // Automatic steps cannot be undone, so none run while the clock may be wrong.
+        Ok(Some(jump)) if should_log => return log_clock_jump(jump),
+        Ok(Some(_)) => return,
+        Err(error) => return tracing::error!(%error, "the clock cannot be compared"),
+    }
+    let mut due = match transaction::read(service, |ctx| schedule::list_due(ctx, last_timer.as_ref())) {
+        Ok(due) => due,
+        Err(error) => return tracing::error!(%error, "what is due cannot be read"),
+    };
+    for timer in &due {
+        run_timer(service, timer);
+    }
+    if due.len() >= schedule::BATCH_SIZE {
+        backlog.last_timer = due.pop();
+        return;
+    }
+    send_reminders(service);
+    if should_log {
+        backlog.failed_lists.clear();
+        backlog.failed_index.clear();
+    }
+    close_due_lists(service, &mut backlog.failed_lists);
+    delete_expired_rehearsals(service);
+    remove_incomplete_data(service);
+    index_older_roll(service, &mut backlog.failed_index);
+    continue_erasure(service, backlog);
+    service.metrics().record_scheduler_round();
+}
+
+/// Closes the named lists whose late entry is over.
+fn close_due_lists(service: &Service, failed_lists: &mut HashSet<String>) {
+    let mut due = match transaction::read(service, ending::list_due) {
+        Ok(due) => due,
+        Err(error) => return tracing::error!(%error, "lists that are due cannot be read"),
+    };
+    due.retain(|(_, list)| !failed_lists.contains(list));
+    for (community, list) in due.into_iter().take(LISTS_PER_ROUND) {
+        if let Err(error) = transaction::write(service, |ctx| ending::close_due_list(ctx, &community, &list)) {
+            tracing::error!(%list, %error, "a list cannot be closed");
+            failed_lists.insert(list);
+        }
+    }
+}
+
+/// Indexes one batch of a roll that an older program stored.
+fn index_older_roll(service: &Service, failed: &mut String) {
+    let community = match transaction::read(service, |ctx| lookup::find_unindexed_community(ctx, failed.as_str())) {
+        Ok(Some(community)) => community,
+        Ok(None) => return,
+        Err(error) => return tracing::error!(%error, "rolls without an index cannot be read"),
+    };
+    if let Err(error) = transaction::write(service, |ctx| lookup::index_next_units(ctx, &community)) {
+        tracing::error!(%community, %error, "a roll cannot be indexed");
+        *failed = community;
+    }
+}
+
+/// Applies the elections that an older program made final, which knew of no terms.
+fn update_terms(service: &Service) {
+    let communities = match transaction::read(service, yepiao_flows::governance::terms::list_communities_with_unapplied_polls) {
+        Ok(communities) => communities,
+        Err(error) => return tracing::error!(%error, "final elections cannot be read"),
+    };
+    for community in communities {
+        if let Err(error) = transaction::write(service, |ctx| yepiao_flows::governance::terms::apply_final_polls(ctx, &community))
+        {
+            tracing::error!(%community, %error, "a final election cannot be applied to the committee's term");
+        }
+    }
+}
+
+/// Announces upcoming erasures and erases expired personal data, in the next communities of the pass. A failure in one community
+/// does not block the others.
+fn continue_erasure(service: &Service, backlog: &mut Backlog) {
+    let (now, mut batch_size) = (service.now(), 1);
+    let is_check_due = backlog.erasure_checked_at.is_none_or(|at| now.saturating_sub(at) >= ERASURE_INTERVAL_MS);
+    if is_check_due {
+        backlog.erasure_checked_at = Some(now);
+        update_terms(service);
+        if let Err(error) = transaction::write(service, erasure::delete_expired) {
+            tracing::error!(%error, "expired data cannot be erased");
+        }
+    }
+    if is_check_due && backlog.unchecked_communities.is_empty() {
+        match transaction::read(service, erasure::list_communities) {
+            Ok(communities) => backlog.unchecked_communities = communities.into(),
+            Err(error) => tracing::error!(%error, "expired data cannot be erased"),
+        }
+        batch_size = FIRST_ERASURE_BATCH;
+    }
+    let batch_size = batch_size.min(backlog.unchecked_communities.len());
+    for community in backlog.unchecked_communities.drain(..batch_size) {
+        let due = transaction::read(service, |ctx| erasure::has_pending_work(ctx, &community));
+        let result = due.and_then(|due| {
+            if due { transaction::write(service, |ctx| erasure::process_erasures(ctx, &community)) } else { Ok(()) }
+        });
+        if let Err(error) = result {
+            tracing::error!(%community, %error, "expired data cannot be erased");
+        }
+    }
+}
+
+/// Removes roll versions and voter lists that are incomplete because the program was stopped.
+fn remove_incomplete_data(service: &Service) {
+    let remove_batch = || -> Result<bool, Error> {
+        if let Some(incomplete) = transaction::read(service, create::find_abandoned_version)? {
+            transaction::write(service, |ctx| create::roll_back_batch(ctx, &incomplete))?;
+        } else if let Some(poll) = transaction::read(service, voters::find_abandoned_list)? {
+            transaction::write(service, |ctx| voters::roll_back_batch(ctx, &poll))?;
+        } else {
+            return Ok(false);
+        }
+        Ok(true)
+    };
+    loop {
+        match remove_batch() {
+            Ok(true) => {}
+            Ok(false) => return,
+            Err(error) => return tracing::error!(%error, "what was not written to its end cannot be removed"),
+        }
+    }
+}
+
+/// Checks whether the machine's clock may be wrong.
+fn check_clock(service: &Service) -> Result<Option<ClockJump>, Error> {
+    if service.clock().is_movable() || !transaction::read(service, clock::is_due)? {
+        return Ok(None);
+    }
+    transaction::write(service, clock::watch)
+}
+
+/// Logs a message that the machine's clock may be wrong, with advice on what to do.
+pub(crate) fn log_clock_jump(jump: ClockJump) {
+    let (now, seen) = (to_rfc3339(jump.now), to_rfc3339(jump.last_seen_at));
+    tracing::error!(
+        now,
+        seen,
+        "the clock may be wrong: polls neither open nor close and take no votes. Set it, or run `yepiao admin confirm-clock` if it is right"
+    );
+}
+
+/// Sends the reminders that voters asked for.
+fn send_reminders(service: &Service) {
+    let due = match transaction::read(service, reminders::list_due) {
+        Ok(due) => due,
+        Err(error) => return tracing::error!(%error, "reminders cannot be read"),
+    };
+    for (poll, numbers) in due {
+        if let Err(error) = transaction::write(service, |ctx| reminders::send_due(ctx, &poll, &numbers)) {
+            tracing::error!(%poll, %error, "reminders cannot be sent");
+        }
+    }
+}
+
+fn delete_expired_rehearsals(service: &Service) {
+    let expired_rehearsals = match transaction::read(service, rehearsals::list_expired) {
+        Ok(expired) => expired,
+        Err(error) => return tracing::error!(%error, "rehearsals cannot be read"),
+    };
+    for rehearsal in expired_rehearsals {
+        let community = &rehearsal.id;
+        match transaction::write(service, |ctx| rehearsals::delete(ctx, &rehearsal, None)) {
+            Ok(()) => tracing::info!(%community, "rehearsal deleted"),
+            Err(error) => tracing::error!(%community, %error, "a rehearsal cannot be deleted"),
+        }
+    }
+}
+
+fn run_timer(service: &Service, timer: &Timer) {
+    let (poll, action) = (&timer.poll_id, timer.action.as_str());
+    match transaction::write(service, |ctx| schedule::run(ctx, timer)) {
+        Ok(true) => tracing::info!(%poll, %action, "done in time"),
+        Ok(false) => {}
+        // Do not schedule a retry while the clock may be wrong, because the retry could get a due time as late as 2099.
+        Err(Error::Refused(yepiao_flows::Refusal::ClockDoubted)) => {}
+        Err(Error::Refused(refusal)) => {
+            let code = problem::refusal_code(refusal);
+            tracing::warn!(%poll, %action, code, "refused at its time");
+            if let Err(error) = transaction::write(service, |ctx| schedule::record_refusal(ctx, timer, refusal, code)) {
+                tracing::error!(%poll, %action, %error, "a refusal cannot be noted");
+            }
+        }
+        Err(error) => tracing::error!(%poll, %action, %error, "not done in time"),
+    }
+}

@@ -1,0 +1,50 @@
+//! Fetches the time stamps that are due. This runs apart from the scheduler, so a slow authority keeps no poll from opening.
+
+use std::time::Duration;
+
+use actix_web::web;
+use yepiao_election::time::MINUTE_MS;
+use yepiao_flows::Error;
+use yepiao_flows::voting::time_stamps;
+use yepiao_store::Millis;
+
+use crate::StampAuthority;
+use crate::state::service::Service;
+use crate::state::transaction;
+
+/// Pause between two looks at the database. Each look fetches one stamp at most, so a backlog does not flood the authority.
+const TICK: Duration = Duration::from_millis(500);
+/// How long the authority is left alone after a failure, on the service's clock.
+const PAUSE_MS: Millis = MINUTE_MS;
+
+/// Runs until the service stops. Without an authority it ends at once.
+pub(crate) async fn fetch_due_stamps(service: web::Data<Service>) {
+    let mut failed_at: Option<Millis> = None;
+    while service.stamp_authority().is_some() {
+        actix_web::rt::time::sleep(TICK).await;
+        let now = service.now();
+        if failed_at.is_some_and(|at| (0..PAUSE_MS).contains(&now.saturating_sub(at))) {
+            continue;
+        }
+        let service = service.clone();
+        let run_round = move || service.stamp_authority().map_or(Ok(None), |authority| fetch_next(&service, authority));
+        match web::block(run_round).await {
+            Ok(Ok(None)) => continue,
+            Ok(Ok(Some(failure))) => tracing::warn!(%failure, "the authority gave no time stamp; it is asked again later"),
+            Ok(Err(error)) => tracing::error!(%error, "time stamps cannot be read or stored"),
+            Err(_) => return,
+        }
+        failed_at = Some(now);
+    }
+}
+
+/// Asks for one stamp, if one is due. Returns the reason if the authority gave none.
+fn fetch_next(service: &Service, authority: &StampAuthority) -> Result<Option<String>, Error> {
+    let Some(digest) = transaction::read(service, time_stamps::find_due)? else { return Ok(None) };
+    if !transaction::write(service, |ctx| time_stamps::claim(ctx, digest))? {
+        return Ok(None);
+    }
+    let outcome = authority.fetch_stamp(digest);
+    transaction::write(service, |ctx| time_stamps::save_outcome(ctx, digest, &outcome))?;
+    Ok(outcome.err())
+}

@@ -1,0 +1,164 @@
+//! Request bodies: JSON of limited size, parsed only after the caller's rights were checked.
+
+use std::future::Future;
+use std::marker::PhantomData;
+use std::pin::Pin;
+use std::time::Duration;
+
+use actix_web::rt::time::timeout;
+use actix_web::web::{Bytes, Data, Payload};
+use actix_web::{FromRequest, HttpRequest, dev};
+use serde::de::DeserializeOwned;
+use serde_path_to_error::Segment;
+
+use crate::Result;
+use crate::http::failure::Failure;
+use crate::http::middleware;
+use crate::http::problem::{Code, Problem};
+use crate::state::service::Service;
+
+/// Default size limit: 64 KiB. Routes that accept larger bodies set their own limit.
+pub const DEFAULT_MAX_BYTES: usize = 64 * 1024;
+
+/// Size limit for bodies with long texts: 1 MiB.
+pub const LARGE_BODY_LIMIT: usize = 1024 * 1024;
+
+/// Time limit for receiving a body of at most `max_bytes` bytes. It is long enough for a phone with a bad connection, but stops
+/// clients that send very slowly to keep a connection open.
+const fn receive_timeout(max_bytes: usize) -> Duration {
+    match max_bytes {
+        0..=DEFAULT_MAX_BYTES => Duration::from_secs(20),
+        _ => Duration::from_secs(50),
+    }
+}
+
+/// A request body of at most `MAX` bytes, expected to contain a `T`. Extraction fails only if the connection fails. Other errors
+/// are reported after the access check, so that unauthorized callers cannot learn what a route accepts.
+pub struct Body<T, const MAX: usize = DEFAULT_MAX_BYTES> {
+    bytes: Result<Bytes, Code>,
+    marker: PhantomData<fn() -> T>,
+}
+
+impl<T, const MAX: usize> Clone for Body<T, MAX> {
+    fn clone(&self) -> Self {
+        Self { bytes: self.bytes.clone(), marker: PhantomData }
+    }
+}
+
+impl<T, const MAX: usize> FromRequest for Body<T, MAX> {
+    type Error = actix_web::Error;
+    type Future = Pin<Box<dyn Future<Output = Result<Self, Self::Error>>>>;
+
+    fn from_request(request: &HttpRequest, payload: &mut dev::Payload) -> Self::Future {
+        let bytes = receive_body(request.clone(), payload.take(), MAX);
+        Box::pin(async { Ok(Self { bytes: bytes.await?, marker: PhantomData }) })
+    }
+}
+
+/// Receives at most `max_bytes` bytes. Not generic, so that it is compiled once.
+async fn receive_body(
+    request: HttpRequest,
+    mut payload: dev::Payload,
+    max_bytes: usize,
+) -> actix_web::Result<Result<Bytes, Code>> {
+    let is_json = request.headers().get("content-type").and_then(|value| value.to_str().ok()).is_some_and(|value| {
+        let media_type = value.split(';').next().unwrap_or("").trim();
+        media_type.eq_ignore_ascii_case("application/json")
+    });
+    let payload = Payload::from_request(&request, &mut payload).await?;
+    let permit = match request
+        .app_data::<Data<Service>>()
+        .filter(|service| max_bytes > DEFAULT_MAX_BYTES && needs_permit(&request, service))
+    {
+        Some(service) => {
+            match service.uploads().json_body_slots.acquire(middleware::client_address(&request, service.proxy_count())).await {
+                Ok(permit) => Some(permit),
+                Err(code) => return Ok(Err(code)),
+            }
+        }
+        None => None,
+    };
+    Ok(match timeout(receive_timeout(max_bytes), payload.to_bytes_limited(max_bytes)).await {
+        Ok(Ok(Ok(bytes))) if is_json => Ok(match permit {
+            Some(permit) => permit.attach_to(bytes),
+            None => bytes,
+        }),
+        Ok(Ok(Ok(_))) => Err(Code::NotJson),
+        // A truncated body closes the connection, so fail at once. A later reply would no longer reach the client.
+        Ok(Ok(Err(_))) => return Err(Problem::new(&request, Code::BadRequest).into()),
+        Ok(Err(_)) => Err(Code::TooLarge),
+        Err(_) => Err(Code::TooSlow),
+    })
+}
+
+/// Whether the body may be large and the caller has no valid token. Such bodies need a permit, so they cannot exhaust memory.
+fn needs_permit(request: &HttpRequest, service: &Service) -> bool {
+    let header = |name| request.headers().get(name).and_then(|value| value.to_str().ok());
+    let is_small_body = header("content-length")
+        .and_then(|length| length.parse::<usize>().ok())
+        .is_some_and(|length| length <= DEFAULT_MAX_BYTES);
+    let is_valid_token = |token| {
+        let (tokens, now) = (service.tokens(), service.now());
+        tokens.verify(token, now).is_some()
+            || request.match_info().get("poll").is_some_and(|poll| tokens.verify_cast_token(poll, token, now).is_some())
+    };
+    !is_small_body && !header("authorization").and_then(|value| value.split_whitespace().nth(1)).is_some_and(is_valid_token)
+}
+
+impl<T: DeserializeOwned, const MAX: usize> Body<T, MAX> {
+    /// Parses the body. An error says which field is invalid, but never includes its value.
+    pub fn read(&self) -> Result<T> {
+        let bytes = self.bytes.as_ref().map_err(|code| *code)?;
+        // All bodies of this API are objects; serde alone would also accept an array of the fields' values.
+        if bytes.iter().find(|byte| !byte.is_ascii_whitespace()) != Some(&b'{') {
+            return Err(Failure::Body(String::new()));
+        }
+        // No valid text contains a null character, and PostgreSQL does not accept one.
+        if memchr::memmem::find(bytes, br"\u0000").is_some() {
+            return Err(Failure::Body(String::new()));
+        }
+        let mut deserializer = serde_json::Deserializer::from_slice(bytes);
+        let value = serde_path_to_error::deserialize(&mut deserializer).map_err(|error| Failure::Body(error_pointer(&error)))?;
+        deserializer.end().map_err(|_| Failure::Body(String::new()))?;
+        Ok(value)
+    }
+}
+
+impl<T, const MAX: usize> Body<T, MAX> {
+    /// The raw bytes, if the content type is JSON and the size is within the limit. Used for signed bodies.
+    pub fn try_bytes(&self) -> Result<Bytes, Code> {
+        self.bytes.clone()
+    }
+
+    /// The unparsed bytes, for comparing two requests. Empty if the body could not be read.
+    pub fn raw_bytes(&self) -> Bytes {
+        self.bytes.clone().unwrap_or_default()
+    }
+}
+
+/// Returns the JSON pointer to an error. For an unknown field it points to the parent, as the field's name is untrusted input.
+fn error_pointer(error: &serde_path_to_error::Error<serde_json::Error>) -> String {
+    let mut pointer = json_pointer(error.path());
+    if error.inner().to_string().starts_with("unknown field")
+        && let Some(end) = pointer.rfind('/')
+    {
+        pointer.truncate(end);
+    }
+    pointer
+}
+
+/// Builds a JSON pointer (RFC 6901).
+fn json_pointer(path: &serde_path_to_error::Path) -> String {
+    let mut pointer = String::new();
+    for segment in path.iter().take(16) {
+        let part = match segment {
+            Segment::Seq { index } => index.to_string(),
+            Segment::Map { key } => key.chars().take(64).collect::<String>().replace('~', "~0").replace('/', "~1"),
+            Segment::Enum { variant } => variant.chars().take(64).collect(),
+            Segment::Unknown => continue,
+        };
+        pointer.push('/');
+        pointer.push_str(&part);
+    }
+    pointer
+}

@@ -1,0 +1,133 @@
+//! The OpenAPI document: the descriptions of all routes, and the parts that they have in common.
+
+use utoipa::OpenApi;
+use utoipa::openapi::header::HeaderBuilder;
+use utoipa::openapi::path::{Operation, Parameter, ParameterBuilder, ParameterIn};
+use utoipa::openapi::schema::{KnownFormat, ObjectBuilder, SchemaFormat, Type};
+use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityRequirement, SecurityScheme};
+use utoipa::openapi::{Content, ContentBuilder, OpenApi as Document, Ref, RefOr, Required, ResponseBuilder};
+
+use crate::http::problem::{FieldProblem, ProblemBody};
+use crate::http::tags;
+use crate::render::workbook::XLSX_MEDIA_TYPE;
+
+#[derive(OpenApi)]
+#[openapi(
+    info(
+        title = "Yepiao 业票",
+        description = "Verifiable voting for homeowners' assemblies.\n\n\
+                       A community is an estate (小区), and a poll is one vote of its owners.\n\n\
+                       Times are RFC 3339 in UTC, IDs are opaque strings, and errors follow RFC 9457. Lists come in pages: send `next` \
+                       as `cursor` to get the next page. Send the ETag of an object in If-Match to change it.\n\n\
+                       Malformed HTTP is answered without a body, and the connection closes: 400 (a control character in a \
+                       header, an invalid request line), 408 (headers that are not complete within 15 seconds) or 431 (headers \
+                       above 128 KiB or 96 fields).",
+    ),
+    components(schemas(ProblemBody, FieldProblem))
+)]
+struct BaseDocument;
+
+/// The base OpenAPI document, without routes.
+pub fn base() -> Document {
+    let mut document = BaseDocument::openapi();
+    document.info.version = env!("CARGO_PKG_VERSION").to_owned();
+    document.info.license =
+        Some(utoipa::openapi::LicenseBuilder::new().name("Apache-2.0").identifier(Some("Apache-2.0")).build());
+    document.info.contact = None;
+    tags::add_tags(&mut document);
+    document
+}
+
+fn header_param(name: &str, description: &str) -> Parameter {
+    let text = ObjectBuilder::new().schema_type(Type::String).min_length(Some(1)).max_length(Some(100)).pattern(Some("^[!-~]+$"));
+    ParameterBuilder::new()
+        .name(name)
+        .parameter_in(ParameterIn::Header)
+        .required(Required::False)
+        .description(Some(description))
+        .schema(Some(text.build()))
+        .build()
+}
+
+/// Describes file bodies as binary strings. By default, utoipa describes them as arrays of numbers.
+fn describe_file_bodies(operation: &mut Operation) {
+    let mark_as_binary = |(media, content): (&String, &mut RefOr<Content>)| {
+        if media != "application/json" && media != "application/problem+json" && !media.starts_with("text/") {
+            let file =
+                ObjectBuilder::new().schema_type(Type::String).format(Some(SchemaFormat::KnownFormat(KnownFormat::Binary)));
+            *content = ContentBuilder::new().schema(Some(file)).build().into();
+        }
+    };
+    if let Some(RefOr::T(body)) = &mut operation.request_body {
+        body.content.iter_mut().for_each(mark_as_binary);
+    }
+    for response in operation.responses.responses.values_mut() {
+        if let RefOr::T(response) = response {
+            response.content.iter_mut().for_each(mark_as_binary);
+        }
+    }
+}
+
+/// Adds the spreadsheet response to lists that can be exported. Such lists are recognised by their `count` parameter.
+fn add_workbook_response(operation: &mut Operation) {
+    let has_count = operation.parameters.iter().flatten().any(|param| matches!(param, RefOr::T(param) if param.name == "count"));
+    if has_count && let Some(RefOr::T(page)) = operation.responses.responses.get_mut("200") {
+        page.description.push_str("; or all rows that fit as `.xlsx`, if `Accept` asks for it");
+        page.content.insert(XLSX_MEDIA_TYPE.to_owned(), ContentBuilder::new().build().into());
+    }
+}
+
+/// Operation ids of the dry runs. They change nothing, so they need no `Idempotency-Key`.
+const DRY_RUN_OPERATION_IDS: [&str; 3] = ["notices_preview_entry", "polls_preview_step", "units_effects"];
+
+/// Adds the parts that all operations have in common. `is_public` marks routes for visitors.
+fn add_common_parts(operation: &mut Operation, is_post: bool, is_public: bool) {
+    add_workbook_response(operation);
+    describe_file_bodies(operation);
+    // Handlers in different files can have the same name, so the tag is added as a prefix to make the operation id unique.
+    let tag = operation.tags.iter().flatten().next().cloned().unwrap_or_default();
+    operation.operation_id = operation.operation_id.take().map(|name| format!("{tag}_{name}"));
+    let problem = ContentBuilder::new().schema(Some(Ref::from_schema_name("Problem"))).build();
+    let needs_no_session = operation.security.is_some();
+    let error_response = ResponseBuilder::new()
+        .description(if needs_no_session {
+            "A problem"
+        } else {
+            "A problem: 401 without a session, 403 or 404 if the account has no access"
+        })
+        .content("application/problem+json", problem)
+        .header("Yepiao-Request", HeaderBuilder::new().description(Some("The request's id, as in the service's log")).build());
+    operation.responses.responses.insert("default".into(), RefOr::T(error_response.build()));
+    let has_json_body = match &operation.request_body {
+        Some(RefOr::T(body)) => body.content.contains_key("application/json"),
+        _ => false,
+    };
+    // Replies to voters' pages and trustees' programs are not stored, because repeating their requests is harmless. The same
+    // ballot gets the same receipt, the same share is counted only once, and a proof of possession works only once. Also, these
+    // replies contain tokens and credentials, which should not be stored for a day.
+    let is_idempotent = matches!(tag.as_str(), "voting" | "trustees" | "counting");
+    let is_dry_run = operation.operation_id.as_deref().is_some_and(|id| DRY_RUN_OPERATION_IDS.contains(&id));
+    if is_post && !is_dry_run && (!needs_no_session || is_public && has_json_body && !is_idempotent) {
+        let text = "Repeating the request with the same key within a day returns the same reply and changes nothing.";
+        operation.parameters.get_or_insert_default().push(RefOr::T(header_param("Idempotency-Key", text)));
+    }
+}
+
+/// Adds the parts that all routes have in common.
+pub fn finish_document(mut document: Document) -> Document {
+    let bearer = HttpBuilder::new().scheme(HttpAuthScheme::Bearer).bearer_format("JWT").build();
+    let components = document.components.get_or_insert_default();
+    components.add_security_scheme("session", SecurityScheme::Http(bearer));
+    document.security = Some(vec![SecurityRequirement::new::<_, [&str; 0], &str>("session", [])]);
+    for (path, item) in &mut document.paths.paths {
+        let is_public = path.starts_with("/api/v1/public/");
+        let methods = [(&mut item.get, false), (&mut item.put, false), (&mut item.post, true), (&mut item.delete, false)];
+        for (operation, is_post) in methods {
+            if let Some(operation) = operation {
+                add_common_parts(operation, is_post, is_public);
+            }
+        }
+    }
+    yepiao_enums::schema::inline_enum_schemas(&mut document);
+    document
+}

@@ -1,0 +1,146 @@
+//! Middleware around every request: request id, rate limit by address, security headers, log line and metrics.
+
+use std::net::IpAddr;
+use std::sync::Once;
+use std::time::Instant;
+
+use actix_web::body::{EitherBody, MessageBody};
+use actix_web::dev::{ServiceRequest, ServiceResponse};
+use actix_web::http::header::{CACHE_CONTROL, HeaderName, HeaderValue, VARY};
+use actix_web::middleware::Next;
+use actix_web::{Error, HttpMessage as _, HttpRequest, ResponseError as _, web};
+
+use crate::http::problem::{Code, Problem, add_security_headers};
+use crate::state::clock::to_rfc3339;
+use crate::state::service::Service;
+
+/// The value of a warning header that the demo adds to every response.
+const DEMO_WARNING: &str = "all keys and credentials were made in one process; nothing here is secret";
+
+/// Machines ask these every few seconds, so only a failure gets a line in the log.
+const MONITORING_ROUTES: [&str; 3] = ["/health/live", "/health/ready", "/metrics"];
+
+/// Makes sure that the warning about an unconfigured proxy is logged only once.
+static PROXY_WARNING: Once = Once::new();
+
+/// The id of a request. It appears in the log and in error responses.
+#[derive(Clone)]
+struct RequestId(String);
+
+pub(crate) fn request_id(request: &HttpRequest) -> String {
+    request.extensions().get::<RequestId>().map(|id| id.0.clone()).unwrap_or_default()
+}
+
+/// The client's IP address: the peer address or, behind `proxy_count` trusted proxies, the one from `X-Forwarded-For`.
+pub(crate) fn client_address(request: &HttpRequest, proxy_count: u8) -> Option<IpAddr> {
+    let peer = request.peer_addr().map(|peer| peer.ip());
+    let Some(hops) = usize::from(proxy_count).checked_sub(1) else { return peer };
+    let mut forwarded_for = Vec::new();
+    for value in request.headers().get_all("x-forwarded-for") {
+        forwarded_for.extend(value.to_str().unwrap_or("").split(',').map(str::trim));
+    }
+    forwarded_for.iter().rev().nth(hops).and_then(|text| text.parse().ok()).or(peer)
+}
+
+fn new_request_id(now: i64) -> String {
+    let mut bytes = [0; 10];
+    // Ignore a failure to get random bytes. The id still contains the time.
+    let _ = getrandom::fill(&mut bytes);
+    let millis = u64::try_from(now).unwrap_or(0);
+    uuid::Builder::from_unix_timestamp_millis(millis, &bytes).into_uuid().to_string()
+}
+
+pub(crate) async fn middleware(
+    request: ServiceRequest,
+    next: Next<impl MessageBody>,
+) -> Result<ServiceResponse<EitherBody<impl MessageBody>>, Error> {
+    let started_at = Instant::now();
+    let Some(service) = request.app_data::<web::Data<Service>>().cloned() else {
+        return Ok(next.call(request).await?.map_into_left_body());
+    };
+    let id = new_request_id(service.now());
+    request.extensions_mut().insert(RequestId(id.clone()));
+    let method = request.method().as_str().to_owned();
+    if service.proxy_count() == 0 && request.headers().contains_key("x-forwarded-for") {
+        PROXY_WARNING.call_once(|| {
+            tracing::warn!("requests come through a proxy, and --proxies is 0: all owners share one rate limit. Say --proxies 1");
+        });
+    }
+    let allowed =
+        client_address(request.request(), service.proxy_count()).is_none_or(|address| service.limits().allow_address(address));
+    // No valid id contains a null character, and PostgreSQL does not accept one.
+    let has_nul = request.path().contains("%00") || request.query_string().contains("%00");
+    let error_code = match (allowed, has_nul) {
+        (false, _) => Some(Code::TooMany),
+        (true, true) => Some(Code::NotFound),
+        (true, false) => None,
+    };
+    let mut response = if let Some(code) = error_code {
+        let problem = Problem::new(request.request(), code);
+        request.into_response(problem.error_response()).map_into_right_body()
+    } else {
+        match next.call(request).await {
+            Ok(response) => response.map_into_left_body(),
+            // Extractor errors have already been converted to responses. This arm handles errors that have no request attached.
+            Err(error) => return Err(error),
+        }
+    };
+    // Use the route pattern instead of the path, because patterns contain no ids and there are few of them.
+    let route = response.request().match_pattern().unwrap_or_else(|| "none".into());
+    let status = response.status().as_u16();
+    let elapsed = started_at.elapsed();
+    if let Some(problem) = response.response().error().and_then(|error| error.as_error::<Problem>()) {
+        service.metrics().record_refusal(&problem.to_string());
+    }
+    service.metrics().record_request(&method, &route, status, elapsed);
+    if !(status == 200 && MONITORING_ROUTES.contains(&route.as_str())) {
+        let took_us = u64::try_from(elapsed.as_micros()).unwrap_or(u64::MAX);
+        tracing::info!(request = id, method, route, status, took_us, "answered");
+    }
+    let headers = response.headers_mut();
+    add_security_headers(headers, service.is_https());
+    if let Ok(value) = HeaderValue::from_str(&id) {
+        headers.insert(HeaderName::from_static("yepiao-request"), value);
+    }
+    if service.clock().is_movable()
+        && let Ok(value) = HeaderValue::from_str(&to_rfc3339(service.now()))
+    {
+        headers.insert(HeaderName::from_static("yepiao-test-clock"), value);
+        // Days can pass within the minute for which a browser keeps a public answer. It never reuses one that varies by `*`.
+        if headers.get(CACHE_CONTROL).is_some_and(|value| value.as_bytes().ends_with(b"max-age=60")) {
+            headers.append(VARY, HeaderValue::from_static("*"));
+        }
+    }
+    if service.clock().is_demo() {
+        headers.insert(HeaderName::from_static("yepiao-demo"), HeaderValue::from_static(DEMO_WARNING));
+    }
+    Ok(response)
+}
+
+#[cfg(test)]
+mod tests {
+    use actix_web::test::TestRequest;
+
+    use super::*;
+
+    #[test]
+    fn only_our_own_proxies_are_believed() {
+        let request = TestRequest::default()
+            .peer_addr("10.0.0.1:4000".parse().unwrap())
+            .insert_header(("x-forwarded-for", "198.51.100.7, 203.0.113.9"))
+            .append_header(("x-forwarded-for", "10.0.0.2"))
+            .to_http_request();
+        let client_ip = |proxies| client_address(&request, proxies).unwrap().to_string();
+        assert_eq!(client_ip(0), "10.0.0.1");
+        assert_eq!(client_ip(1), "10.0.0.2");
+        assert_eq!(client_ip(2), "203.0.113.9");
+        // Addresses that the client itself sent are further to the left.
+        assert_eq!(client_ip(3), "198.51.100.7");
+        assert_eq!(client_ip(4), "10.0.0.1");
+        let malformed = TestRequest::default()
+            .peer_addr("10.0.0.1:4000".parse().unwrap())
+            .insert_header(("x-forwarded-for", "nonsense"))
+            .to_http_request();
+        assert_eq!(client_address(&malformed, 1).unwrap().to_string(), "10.0.0.1");
+    }
+}

@@ -1,0 +1,20 @@
+//! Requests and replies: routing, sessions, bodies, lists, problems and the OpenAPI document.
+
+pub mod body;
+pub mod call;
+pub mod document;
+pub mod download;
+pub mod failure;
+pub(super) mod middleware;
+pub mod page;
+pub mod paths;
+pub mod problem;
+pub mod query;
+pub mod range;
+pub mod reply;
+pub mod router;
+pub mod session;
+pub mod staff_sms;
+pub mod stream;
+pub(super) mod tags;
+pub mod visitor_cookie;

@@ -1,0 +1,86 @@
+//! Range requests (RFC 9110, 14) with a single range, for clients that resume a download.
+
+use std::ops::Range;
+
+/// The requested part of a file.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum RequestedRange {
+    /// The whole file. Also used if the header is not understood or has several ranges, as RFC 9110, 14.2 permits.
+    Whole,
+    /// A non-empty byte range.
+    Bytes(Range<u64>),
+    /// The range starts beyond the end of the file.
+    Unsatisfiable,
+}
+
+impl RequestedRange {
+    /// Parses the `Range` header for a file of this length.
+    pub fn parse(header: &str, length: u64) -> Self {
+        let range = header.trim().split_once('=').filter(|(unit, _)| unit.eq_ignore_ascii_case("bytes"));
+        let Some((first, last)) = range.and_then(|(_, range)| range.trim().split_once('-')) else { return Self::Whole };
+        let (first, last) = (parse_bound(first), parse_bound(last));
+        let bytes = match (first, last) {
+            // The last `count` bytes.
+            (RangeBound::Empty, RangeBound::Number(count)) => length.saturating_sub(count)..length,
+            (RangeBound::Number(first), RangeBound::Empty) => first..length,
+            (RangeBound::Number(first), RangeBound::Number(last)) if first <= last => first..last.saturating_add(1).min(length),
+            _ => return Self::Whole,
+        };
+        if bytes.start < bytes.end { Self::Bytes(bytes) } else { Self::Unsatisfiable }
+    }
+}
+
+enum RangeBound {
+    Empty,
+    Number(u64),
+    Invalid,
+}
+
+fn parse_bound(text: &str) -> RangeBound {
+    match text {
+        "" => RangeBound::Empty,
+        digits if digits.bytes().all(|b| b.is_ascii_digit()) => digits.parse().map_or(RangeBound::Invalid, RangeBound::Number),
+        _ => RangeBound::Invalid,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn one_range_is_read_and_what_is_none_is_the_whole_file() {
+        for (header, expected) in [
+            ("bytes=0-0", RequestedRange::Bytes(0..1)),
+            ("bytes=0-", RequestedRange::Bytes(0..10)),
+            ("Bytes=4-7", RequestedRange::Bytes(4..8)),
+            ("bytes=4-700", RequestedRange::Bytes(4..10)),
+            ("bytes=-3", RequestedRange::Bytes(7..10)),
+            ("bytes=-11", RequestedRange::Bytes(0..10)),
+            ("bytes=9-18446744073709551615", RequestedRange::Bytes(9..10)),
+            ("bytes=10-", RequestedRange::Unsatisfiable),
+            ("bytes=10-12", RequestedRange::Unsatisfiable),
+            ("bytes=-0", RequestedRange::Unsatisfiable),
+        ] {
+            assert_eq!(RequestedRange::parse(header, 10), expected, "{header}");
+        }
+        for header in [
+            "",
+            "bytes",
+            "bytes=",
+            "bytes=-",
+            "bytes=5-4",
+            "bytes=+1-2",
+            "bytes=0-1,3-4",
+            "bytes=a-",
+            "pages=0-1",
+            "bytes=1-18446744073709551616",
+        ] {
+            assert_eq!(RequestedRange::parse(header, 10), RequestedRange::Whole, "{header}");
+        }
+        assert_eq!(
+            (RequestedRange::parse("bytes=0-", 0), RequestedRange::parse("bytes=-1", 0)),
+            (RequestedRange::Unsatisfiable, RequestedRange::Unsatisfiable)
+        );
+    }
+}

@@ -1,0 +1,113 @@
+//! Builds replies. They do not use HTTP types, so they can be stored and sent again.
+
+use std::io;
+
+use actix_web::body::BoxBody;
+use actix_web::http::{StatusCode, header};
+use actix_web::{HttpResponse, HttpResponseBuilder};
+use serde::Serialize;
+use yepiao_crypto::hash::Digest;
+use yepiao_flows::ResultExt as _;
+use yepiao_flows::accounts::idempotency::Reply;
+
+use crate::Result;
+use crate::http::stream::StreamingBody;
+
+const PAGE_POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
+
+fn new(status: u16, body: String) -> Reply {
+    Reply { status, headers: Vec::new(), body }
+}
+
+pub fn json(status: u16, body: &impl Serialize) -> Result<Reply> {
+    Ok(new(status, serde_json::to_string(body).or_corrupt("a reply")?))
+}
+
+/// A reply with a text as its body.
+pub fn raw(body: String) -> Reply {
+    new(200, body)
+}
+
+/// A complete HTML page to be shown or printed. It loads and runs nothing.
+pub fn page(html: &str) -> Reply {
+    with_page_headers(new(200, html.to_owned()))
+}
+
+/// Like [`page`], but the page may load the candidates' photos from the service.
+pub fn page_with_photos(html: String) -> Reply {
+    with_html_headers(new(200, html), format!("{PAGE_POLICY}; img-src 'self'"))
+}
+
+/// Adds the headers for an HTML page that may not load any other resources.
+pub fn with_page_headers(reply: Reply) -> Reply {
+    with_html_headers(reply, PAGE_POLICY.into())
+}
+
+/// Adds the headers for an HTML page that has a policy of its own.
+pub fn with_html_headers(reply: Reply, policy: String) -> Reply {
+    let reply = with_header(reply, "Content-Type", "text/html; charset=utf-8".into());
+    with_header(reply, "Content-Security-Policy", policy)
+}
+
+/// A reply without a body (204).
+pub fn no_content() -> Reply {
+    new(204, String::new())
+}
+
+pub fn with_header(mut reply: Reply, name: &str, value: String) -> Reply {
+    reply.headers.push((name.to_owned(), value));
+    reply
+}
+
+/// Adds the object's version as ETag.
+pub fn with_version(reply: Reply, version: i64) -> Reply {
+    with_header(reply, "ETag", format!("\"{version}\""))
+}
+
+/// A download response. The file is never shown inline, so its content cannot run under this service's origin.
+pub fn file(media: &str, name: &str, bytes: &[u8]) -> HttpResponse {
+    let mut response = HttpResponse::Ok();
+    response.content_type(media);
+    response.insert_header((header::CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\"")));
+    response.insert_header((header::CONTENT_SECURITY_POLICY, "sandbox; default-src 'none'; frame-ancestors 'none'"));
+    response.body(bytes.to_vec())
+}
+
+/// Adds an ETag from the body, and lets caches keep the reply for a minute.
+pub fn with_one_minute_cache(reply: Reply) -> Reply {
+    with_header(with_etag(reply), "Cache-Control", "public, max-age=60".into())
+}
+
+/// Adds an ETag computed from the body. Caches must revalidate each time, so that users see changes at once.
+pub fn with_no_cache(reply: Reply) -> Reply {
+    with_header(with_etag(reply), "Cache-Control", "no-cache".into())
+}
+
+/// Adds an ETag from the body, and lets caches keep the reply for ever, because the content at this URL never changes.
+pub fn with_immutable_cache(reply: Reply) -> Reply {
+    with_header(with_etag(reply), "Cache-Control", "public, max-age=31536000, immutable".into())
+}
+
+/// Adds an ETag computed from the body.
+fn with_etag(reply: Reply) -> Reply {
+    let mut etag = Digest::of(reply.body.as_bytes()).to_string();
+    etag.truncate(32);
+    with_header(reply, "ETag", format!("\"{etag}\""))
+}
+
+/// Converts a reply to an HTTP response with a streamed body.
+pub fn to_streamed_response(reply: Reply, chunks: impl Iterator<Item = io::Result<String>> + Send + 'static) -> HttpResponse {
+    send(Reply { body: String::new(), ..reply }).set_body(BoxBody::new(StreamingBody::new(chunks)))
+}
+
+pub fn send(reply: Reply) -> HttpResponse {
+    let status = StatusCode::from_u16(reply.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+    let mut response = HttpResponseBuilder::new(status);
+    if !reply.body.is_empty() && !reply.headers.iter().any(|(name, _)| name == "Content-Type") {
+        response.content_type("application/json");
+    }
+    for (name, value) in reply.headers {
+        response.append_header((name, value));
+    }
+    if reply.body.is_empty() { response.finish() } else { response.body(reply.body) }
+}

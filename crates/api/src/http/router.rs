@@ -1,0 +1,129 @@
+//! Collects routes, and adds them to the server and to the OpenAPI document.
+//!
+//! Handlers are boxed here, so that actix's service types are compiled once. actix's `#[get]` would compile them for each route.
+
+use std::future::Future;
+use std::pin::Pin;
+use std::rc::Rc;
+
+use actix_web::dev::Payload;
+use actix_web::http::Method;
+use actix_web::{FromRequest, Handler, HttpRequest, HttpResponse, Resource, guard, web};
+use utoipa::openapi::{HttpMethod, OpenApi};
+use utoipa_actix_web::OpenApiFactory;
+
+use crate::http::call::Answer;
+
+/// Adds handlers to a [`Router`], with the method and path of their `#[utoipa::path]`.
+#[macro_export]
+macro_rules! add_routes {
+    ($router:expr, $($handler:ident),+ $(,)?) => {
+        // For a function `name`, utoipa generates a type `__path_name` with its description.
+        pastey::paste! { $($router.add(&[<__path_ $handler>], $handler);)+ }
+    };
+}
+
+/// actix tries the routes in order, each with a regular expression. To save time, each of these prefixes is matched once for all
+/// its routes. The first match wins, so longer prefixes come first. The voters' prefix gets the most requests.
+const SCOPE_PREFIXES: [&str; 3] =
+    ["/api/v1/public/polls/{poll}", "/api/v1/communities/{community}/polls/{poll}", "/api/v1/communities/{community}"];
+
+type BoxedHandler = Rc<dyn Fn(HttpRequest, Payload) -> Pin<Box<dyn Future<Output = actix_web::Result<HttpResponse>>>>>;
+
+struct Route {
+    method: Method,
+    path: String,
+    handler: BoxedHandler,
+}
+
+/// A list of routes. Those below [`SCOPE_PREFIXES`] are tried first. Within each group, routes keep their insertion order.
+#[derive(Default)]
+pub struct Router {
+    routes: Vec<Route>,
+    descriptions: Vec<&'static dyn OpenApiFactory>,
+}
+
+impl Router {
+    /// Adds a route that appears in the OpenAPI document. Called by [`add_routes`].
+    pub fn add<D, Args>(&mut self, description: &'static D, handler: impl Handler<Args, Output = Answer>)
+    where
+        D: utoipa::Path + OpenApiFactory,
+        Args: FromRequest + 'static,
+    {
+        self.descriptions.push(description);
+        self.add_methods(&D::methods(), &D::path(), &box_handler(handler));
+    }
+
+    /// Adds a route that the OpenAPI document does not describe.
+    pub fn add_undocumented<Args>(&mut self, method: Method, path: &str, handler: impl Handler<Args, Output = Answer>)
+    where
+        Args: FromRequest + 'static,
+    {
+        self.routes.push(Route { method, path: path.to_owned(), handler: box_handler(handler) });
+    }
+
+    fn add_methods(&mut self, methods: &[HttpMethod], path: &str, handler: &BoxedHandler) {
+        let route = |method| Route { method: convert_method(method), path: path.to_owned(), handler: handler.clone() };
+        self.routes.extend(methods.iter().map(route));
+    }
+
+    /// Adds the paths and schemas of the routes to `document` and returns it.
+    pub fn add_to_openapi(&self, mut document: OpenApi) -> OpenApi {
+        let mut schemas = Vec::new();
+        for description in &self.descriptions {
+            document.paths.merge(description.paths());
+            description.schemas(&mut schemas);
+        }
+        document.components.get_or_insert_default().schemas.extend(schemas);
+        document
+    }
+
+    /// Method and path of each route.
+    pub fn endpoints(self) -> Vec<(Method, String)> {
+        self.routes.into_iter().map(|route| (route.method, route.path)).collect()
+    }
+
+    /// Adds the routes to a server.
+    pub fn mount(mut self, config: &mut web::ServiceConfig) {
+        for prefix in SCOPE_PREFIXES {
+            let scoped_routes = self.routes.extract_if(.., |route| route.path.starts_with(prefix));
+            config
+                .service(web::scope(prefix).service(scoped_routes.map(|route| route.into_resource(prefix)).collect::<Vec<_>>()));
+        }
+        for route in self.routes {
+            config.service(route.into_resource(""));
+        }
+    }
+}
+
+impl Route {
+    fn into_resource(self, prefix: &str) -> Resource {
+        let Self { method, path, handler } = self;
+        web::resource(path.trim_start_matches(prefix))
+            .guard(guard::Method(method))
+            .to(move |request: HttpRequest, payload: web::Payload| handler(request, payload.into_inner()))
+    }
+}
+
+fn box_handler<Args: FromRequest + 'static>(handler: impl Handler<Args, Output = Answer>) -> BoxedHandler {
+    Rc::new(move |request, mut payload| {
+        let handler = handler.clone();
+        Box::pin(async move {
+            let arguments = Args::from_request(&request, &mut payload).await.map_err(Into::into)?;
+            Ok(handler.call(arguments).await?)
+        })
+    })
+}
+
+const fn convert_method(method: &HttpMethod) -> Method {
+    match method {
+        HttpMethod::Get => Method::GET,
+        HttpMethod::Post => Method::POST,
+        HttpMethod::Put => Method::PUT,
+        HttpMethod::Delete => Method::DELETE,
+        HttpMethod::Options => Method::OPTIONS,
+        HttpMethod::Head => Method::HEAD,
+        HttpMethod::Patch => Method::PATCH,
+        HttpMethod::Trace => Method::TRACE,
+    }
+}

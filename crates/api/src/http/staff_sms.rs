@@ -1,0 +1,24 @@
+//! The steps of a request that send an SMS to a member of the staff. They wait for the provider, so they hold no connection.
+
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::accounts::second_factor::CodeRecipient;
+
+use crate::http::call::{Answer, Call};
+use crate::http::problem::Problem;
+use crate::http::reply;
+use crate::views::staff_codes::StaffCodeSent;
+
+pub async fn send_code(call: &Call, recipient: CodeRecipient) -> Result<StaffCodeSent, Problem> {
+    let service = call.shared_service();
+    let sent = call.wait_for(move || service.send_staff_code(&recipient)).await?;
+    sent.map(StaffCodeSent::from).map_err(|error| call.problem(error.into()))
+}
+
+/// Answers with a new reset link, after telling the account's phone of it. A repeated request tells nobody again.
+pub async fn send_reset_link(call: &Call, link: Reply, account: String) -> Answer {
+    if link.headers.iter().all(|(name, _)| name != "Idempotent-Replayed") {
+        let service = call.shared_service();
+        call.wait_for(move || service.notify_of_reset_link(&account)).await?;
+    }
+    Ok(reply::send(link))
+}

@@ -1,0 +1,49 @@
+//! The cookies by which an estate's page knows an owner or a petition's initiator again. The service sets them, because browsers
+//! soon drop what a script has stored. Each is sent only below one path of one estate, and only from the service's own pages.
+
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::owners::remembered::{NewCookie, SEPARATOR};
+use yepiao_store::Millis;
+use zeroize::Zeroizing;
+
+use crate::http::call::Call;
+use crate::http::reply;
+
+/// A request's cookies of one kind, with what is needed to set one inside a transaction.
+pub struct VisitorCookie {
+    /// Part of the name, and the last segment of the path.
+    kind: &'static str,
+    is_https: bool,
+    /// The values of all, joined. Empty if the browser sent none.
+    pub value: Zeroizing<String>,
+}
+
+impl VisitorCookie {
+    pub fn of_owner(call: &Call) -> Self {
+        Self::read(call, "owner")
+    }
+
+    pub fn of_initiator(call: &Call) -> Self {
+        Self::read(call, "initiator")
+    }
+
+    fn read(call: &Call, kind: &'static str) -> Self {
+        // `SameSite` lets a cookie through from a neighbouring subdomain. Old browsers do not send this header.
+        let is_own_page = call.header("sec-fetch-site").is_none_or(|site| site == "same-origin");
+        let (header, prefix) = (call.header("cookie").filter(|_| is_own_page).unwrap_or_default(), format!("yepiao_{kind}"));
+        let cookies = header.split(';').filter_map(|cookie| cookie.trim().split_once('='));
+        let values: Vec<&str> = cookies.filter(|(name, _)| name.starts_with(&prefix)).map(|(_, value)| value).collect();
+        Self { kind, is_https: call.service().is_https(), value: Zeroizing::new(values.join(SEPARATOR)) }
+    }
+
+    /// Adds the header that replaces the cookie. `community` must be the id of an estate that exists.
+    pub fn set(&self, response: Reply, community: &str, cookie: &NewCookie, now: Millis) -> Reply {
+        // A lifetime instead of a date, because the browser's clock may differ from the service's.
+        let seconds = cookie.until.saturating_sub(now).max(0).div_euclid(1000);
+        let (kind, value, secure) = (self.kind, cookie.value.as_str(), if self.is_https { "; Secure" } else { "" });
+        let path = format!("/api/v1/public/communities/{community}/{kind}");
+        let name = format!("yepiao_{kind}{}", cookie.name_end);
+        let header = format!("{name}={value}; Path={path}; Max-Age={seconds}; HttpOnly; SameSite=Strict{secure}");
+        reply::with_header(response, "Set-Cookie", header)
+    }
+}

@@ -1,0 +1,52 @@
+//! The REST service, except for its handlers, which are in `yepiao-api-routes`. Only these two crates know HTTP.
+//!
+//! | module | what it does |
+//! |---|---|
+//! | [`server`] | starts and stops the service |
+//! | [`views`] | JSON types that several routes share |
+//! | [`http`] | requests and replies; [`http::call`] handles one request: caller, transaction, errors |
+//! | [`state`] | what all requests share: the [`Service`], transactions, caches and limits |
+//! | [`background`] | work outside a request: the ballot queue, counting, timers, backups and checks |
+//! | [`outside`] | SMS gateways and real-name services |
+//! | [`render`] | web pages, printed sheets and pictures |
+//!
+//! This crate is internal to Yepiao and has no stable API.
+
+// Clippy's own switches exempt tests from the lints on panics; these two have none.
+#![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
+
+pub mod background;
+pub mod http;
+pub mod outside;
+pub mod render;
+mod server;
+pub mod state;
+pub mod views;
+
+pub use background::backups::BackupFolder;
+pub use background::backups::room::describe_lack_of_room;
+pub(crate) use outside::gateway::SmsFinding;
+pub use outside::gateway::{
+    AlertWebhook, Provider, ProviderSettings, Sms, SmsFault, SmsLevel, SmsSender, SmsTemplates, StampAuthority, Way,
+};
+pub use outside::identity::check_identity;
+pub use render::pages::{BuiltPages, offline_pages};
+pub use render::site::Site;
+pub use server::{Routes, Running};
+pub use state::clock::Time;
+pub use state::limits::Rates;
+pub use state::service::{Keys, Service, Settings, StartFault};
+pub use state::tour::{Job, JobFailure, SpareSlip, Tour};
+
+// Imports that most handlers need.
+pub use crate::http::body::Body;
+pub use crate::http::call::{Answer, Call, NO_BODY, PendingAnswer};
+pub use crate::http::failure::Failure;
+pub use crate::http::page::{Page, PageQuery, PathParams, QueryParams, SearchQuery, parse_cursor_key};
+pub use crate::http::paths::{CommunityPath, OfficePath, PollPath, PublicPollPath};
+pub use crate::http::problem::Code;
+pub use crate::http::router::Router;
+pub use crate::state::clock::{describe_time, to_rfc3339};
+
+/// The result of a step of a handler.
+pub type Result<T, E = Failure> = std::result::Result<T, E>;

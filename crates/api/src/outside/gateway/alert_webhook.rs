@@ -1,0 +1,86 @@
+//! Posts alerts to a group chat, which still works when the SMS account is empty.
+//!
+//! The robots of WeCom (企业微信) and DingTalk (钉钉) take the same JSON, and so does any other address. Feishu (飞书) has its own.
+//! All three refuse a message inside a reply of status 200.
+
+use std::fmt;
+
+use serde_json::{Value, json};
+use ureq::Agent;
+use ureq::tls::RootCerts;
+use yepiao_election::language::Text;
+use zeroize::Zeroizing;
+
+use crate::outside::gateway::http;
+use crate::state::urls;
+
+/// Begins every message, so that the operator can give it to a robot that asks for a keyword.
+const KEYWORD: &str = "业票";
+/// WeCom takes no longer text.
+const MAX_TEXT_BYTES: usize = 2048;
+const MAX_REPLY_BYTES: u64 = 4096;
+const FEISHU_PATH: &str = "/open-apis/bot/";
+
+/// The address named by `--alert-url`. It contains the robot's key, so it is never shown.
+pub struct AlertWebhook {
+    url: Zeroizing<String>,
+    agent: Agent,
+}
+
+impl fmt::Debug for AlertWebhook {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("AlertWebhook")
+    }
+}
+
+impl AlertWebhook {
+    /// Checks the form of the address. It uses no network.
+    pub fn new(url: &str) -> Result<Self, Text<String>> {
+        let url = url.trim();
+        if !urls::is_allowed(url, false) || url.parse::<ureq::http::Uri>().is_err() {
+            let words = [
+                "群机器人的网址（--alert-url）要以 https:// 开头，不能有空格。请到群里把它完整地复制一遍",
+                "the address for alerts (--alert-url) has to begin with https:// and have no space. Copy all of it from the group",
+            ];
+            return Err(words.map(String::from));
+        }
+        Ok(Self { url: Zeroizing::new(url.to_owned()), agent: http::build_agent(RootCerts::WebPki) })
+    }
+
+    /// Posts a text, cut to the length that all robots take. It blocks for ten seconds at most. The error says what to do.
+    pub fn post(&self, text: &str) -> Result<(), Text<String>> {
+        let mut text = format!("【{KEYWORD}】{text}");
+        text.truncate(text.floor_char_boundary(MAX_TEXT_BYTES));
+        let (body, code_field) = if self.url.contains(FEISHU_PATH) {
+            (json!({ "msg_type": "text", "content": { "text": text } }), "code")
+        } else {
+            (json!({ "msgtype": "text", "text": { "content": text } }), "errcode")
+        };
+        let request = self.agent.post(self.url.as_str()).header("Content-Type", "application/json; charset=utf-8");
+        let mut response = request.send(body.to_string().as_bytes()).map_err(|error| {
+            let kind = http::error_kind(&error);
+            [
+                format!("连不上群机器人（{kind}）。请核对它的网址，并看看服务器能不能上网"),
+                format!("the webhook cannot be reached ({kind}). Check its address, and that this server may connect to it"),
+            ]
+        })?;
+        if !response.status().is_success() {
+            return Err(describe_refusal(&format!("HTTP {}", response.status().as_u16())));
+        }
+        // Other receivers than robots may answer with anything.
+        let reply = response.body_mut().with_config().limit(MAX_REPLY_BYTES).read_to_vec().unwrap_or_default();
+        match serde_json::from_slice::<Value>(&reply).ok().and_then(|reply| reply.get(code_field)?.as_i64()) {
+            None | Some(0) => Ok(()),
+            Some(code) => Err(describe_refusal(&code.to_string())),
+        }
+    }
+}
+
+fn describe_refusal(code: &str) -> Text<String> {
+    [
+        format!("群机器人不收（{code}）。请核对它的网址；它的安全设置只选“自定义关键词”，填：{KEYWORD}"),
+        format!(
+            "the webhook refuses it ({code}). Check its address; a robot may ask for the keyword {KEYWORD}, but for no signature"
+        ),
+    ]
+}

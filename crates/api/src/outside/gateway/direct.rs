@@ -1,0 +1,100 @@
+//! Sends messages that belong to no estate: to staff, to the operator, and the operator's test.
+//!
+//! They go past the queue, because whoever sends one needs to know at once whether it went, and because an alert must not depend
+//! on the database that it may be about. So they are tried once, at any hour, also while queued messages are held.
+
+use rand_core::Rng as _;
+use yepiao_assembly::message::kind::Kind;
+use yepiao_assembly::message::phone::takes_sms;
+use yepiao_assembly::message::set::{StaffText, template_title};
+use yepiao_assembly::message::template::Template;
+use yepiao_assembly::message::text::Values;
+use yepiao_flows::base::fields;
+use yepiao_flows::owners::codes;
+use yepiao_flows::owners::sending::SendOutcome;
+use zeroize::Zeroizing;
+
+use crate::outside::gateway::{GatewayMessage, SmsFault, SmsSender};
+use crate::state::transaction;
+
+const NOT_SET_UP: [&str; 2] = [
+    "还没有设置短信。请运行 sudo yepiao setup（或者设置 --sms-provider、--sms-url）",
+    "SMS are not set up. Run sudo yepiao setup (or set --sms-provider or --sms-url)",
+];
+
+fn to_fault(error: impl std::fmt::Display) -> SmsFault {
+    SmsFault::new(error.to_string(), error.to_string())
+}
+
+impl SmsSender {
+    /// Says why the settings do not let this text be sent, and what to do. It uses no network.
+    pub fn check_can_send(&self, text: StaffText) -> Result<(), SmsFault> {
+        let name = text.text().name;
+        let title = template_title(name);
+        if self.gateway.is_none() {
+            Err(SmsFault(NOT_SET_UP.map(String::from)))
+        } else if self.is_codes_only() && text != StaffText::Code {
+            Err(SmsFault::new(
+                format!("这个短信账户只能发验证码，发不了“{title}”。要发这种短信，请改用单位的短信账户"),
+                format!("this SMS account sends only codes, and not {name}. That needs an organisation's account"),
+            ))
+        } else if !self.templates.is_fourth() {
+            Err(SmsFault::new(
+                format!(
+                    "现在用的这套短信模板里没有“{title}”。请运行 sudo yepiao setup --sms-templates 4，补上第 4 套多出来的模板"
+                ),
+                format!(
+                    "the set of templates in use has no {name}. Run sudo yepiao setup --sms-templates 4, and register what set 4 adds"
+                ),
+            ))
+        } else {
+            self.provider_gateway.as_deref().map_or(Ok(()), |provider| provider.check_has_id(name))
+        }
+    }
+
+    /// Sends a message to a member of the staff or to the operator. Only [`StaffText::Code`] takes a `code`. It blocks until the
+    /// provider has answered, for ten seconds at most, so call it outside a transaction. The caller limits how often it is used.
+    pub(crate) fn send_to_staff(&self, text: StaffText, phone: &str, code: Option<&str>, now: i64) -> Result<(), SmsFault> {
+        self.check_can_send(text)?;
+        let values: Values = code.into_iter().map(|code| ("code".to_owned(), Zeroizing::new(code.to_owned()))).collect();
+        let template = text.text().template(&self.signature, &self.host).map_err(to_fault)?;
+        self.send_now("staff", phone, (text.text().name, template, values), now)
+    }
+
+    /// Sends a made-up code and returns it. It uses the template of the voting code, because that one matters most and every
+    /// provider has it. It blocks until the provider has answered.
+    pub(crate) fn send_test(&self, phone: &str, now: i64) -> Result<String, SmsFault> {
+        let code = codes::generate_code(&mut transaction::new_rng().map_err(to_fault)?);
+        let values = [("code".to_owned(), code.clone()), ("purpose".to_owned(), Zeroizing::new("业主大会投票".to_owned()))];
+        let selected = self.templates.select(Kind::Code, &values.into(), &self.signature, &self.host);
+        self.send_now("test", phone, selected.ok_or_else(|| SmsFault(NOT_SET_UP.map(String::from)))?, now)?;
+        Ok(code.as_str().to_owned())
+    }
+
+    fn send_now(
+        &self,
+        id_prefix: &str,
+        phone: &str,
+        (name, template, values): (&'static str, Template, Values),
+        now: i64,
+    ) -> Result<(), SmsFault> {
+        let phone =
+            fields::phone(phone.trim()).ok().filter(|phone| takes_sms(phone)).map(Zeroizing::new).ok_or_else(|| {
+                SmsFault::new("请输入 11 位的中国大陆手机号", "enter a mobile number of mainland China, 11 digits")
+            })?;
+        let gateway = self.gateway.as_deref().ok_or_else(|| SmsFault(NOT_SET_UP.map(String::from)))?;
+        let id = format!("{id_prefix}-{:016x}", transaction::new_rng().map_err(to_fault)?.next_u64());
+        let text = template.render(&values).map_err(to_fault)?;
+        let message = GatewayMessage { id: &id, template: name, phone: &phone, values: &values, text: text.text(), now };
+        if let Some(provider) = self.provider_gateway.as_deref() {
+            return provider.send_once(&message);
+        }
+        if gateway.send(&message).outcome == SendOutcome::Accepted {
+            return Ok(());
+        }
+        Err(SmsFault::new(
+            "短信网关连不上，或者不接受这条短信。请核对 --sms-url 和证书（--sms-ca-file），并查看网关的日志",
+            "the gateway cannot be reached or does not take the message. Check --sms-url, the certificate (--sms-ca-file) and the gateway's log",
+        ))
+    }
+}

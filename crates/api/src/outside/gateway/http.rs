@@ -1,0 +1,82 @@
+//! The HTTP client with which gateways and providers are reached.
+
+use std::time::Duration;
+
+use ureq::Agent;
+use ureq::tls::{Certificate, PemItem, RootCerts, TlsConfig, parse_pem};
+
+use crate::outside::gateway::{MAX_CALLS, SmsFault};
+
+/// Timeout for a reply. An attempt, with the questions that precede it, ends before [`yepiao_flows::owners::sending::LEASE_MS`].
+const TIMEOUT: Duration = Duration::from_secs(10);
+
+/// Builds a client that trusts these authorities.
+pub(super) fn build_agent(authorities: RootCerts) -> Agent {
+    let config = Agent::config_builder()
+        .timeout_global(Some(TIMEOUT))
+        .http_status_as_error(false)
+        // A message signed for one URL must not be posted to another.
+        .max_redirects(0)
+        .max_redirects_will_error(false)
+        .proxy(None)
+        // Otherwise most calls would begin with a TLS handshake.
+        .max_idle_connections(MAX_CALLS)
+        .max_idle_connections_per_host(MAX_CALLS)
+        .tls_config(TlsConfig::builder().root_certs(authorities).build())
+        .user_agent(concat!("yepiao/", env!("CARGO_PKG_VERSION")))
+        .max_response_header_size(16 * 1024)
+        .build();
+    config.into()
+}
+
+/// Reads the certificates of a PEM file. Without a path, the web's public authorities are trusted.
+pub(super) fn read_authorities(path: &str) -> Result<RootCerts, SmsFault> {
+    if path.is_empty() {
+        return Ok(RootCerts::WebPki);
+    }
+    let pem = std::fs::read(path).map_err(|error| {
+        SmsFault::new(
+            format!("--sms-ca-file：不能读取 {path}（{error}）"),
+            format!("--sms-ca-file: {path} cannot be read ({error})"),
+        )
+    })?;
+    let as_certificate = |item| if let Ok(PemItem::Certificate(certificate)) = item { Some(certificate) } else { None };
+    let certificates: Vec<Certificate<'static>> = parse_pem(&pem).take_while(Result::is_ok).filter_map(as_certificate).collect();
+    if certificates.is_empty() {
+        return Err(SmsFault::new(
+            format!("--sms-ca-file：{path} 里没有证书。要用 PEM 格式的文件，里面有 BEGIN CERTIFICATE"),
+            format!("--sms-ca-file: {path} has no certificate. It has to be a PEM file with BEGIN CERTIFICATE in it"),
+        ));
+    }
+    Ok(RootCerts::new_with_certs(&certificates))
+}
+
+/// Names the kind of an error. The error itself must not be logged: it can quote the URL, with a phone number, a code or a secret.
+pub(super) fn error_kind(error: &ureq::Error) -> &'static str {
+    match error {
+        _ if is_tls_failure(error) => "TLS",
+        ureq::Error::Timeout(_) => "no answer in time",
+        ureq::Error::HostNotFound => "no such host",
+        ureq::Error::ConnectionFailed => "no connection",
+        ureq::Error::Io(_) => "the connection failed",
+        _ => "no HTTP",
+    }
+}
+
+/// A failed handshake arrives as an error of input and output that wraps the error of rustls.
+fn is_tls_failure(error: &ureq::Error) -> bool {
+    match error {
+        ureq::Error::Tls(_) | ureq::Error::Rustls(_) => true,
+        ureq::Error::Io(error) => error.get_ref().is_some_and(|cause| cause.downcast_ref::<rustls::Error>().is_some()),
+        _ => false,
+    }
+}
+
+/// Whether the request certainly did not reach the other side.
+pub(super) fn is_unsent(error: &ureq::Error) -> bool {
+    match error {
+        ureq::Error::HostNotFound | ureq::Error::ConnectionFailed => true,
+        ureq::Error::Io(error) if error.kind() == std::io::ErrorKind::ConnectionRefused => true,
+        _ => is_tls_failure(error),
+    }
+}

@@ -1,0 +1,358 @@
+//! Sends SMS. [`yepiao_flows::owners::messages`] queues the messages, and [`yepiao_flows::owners::sending`] handles the results.
+//!
+//! Messages go to a built-in [`provider`] or to the operator's own gateway, whose format is in [`webhook`] and below. For the demo
+//! and for tests, where nothing may reach a real phone, the [`outbox`] keeps messages in memory.
+//!
+//! The gateway reports what happened to accepted messages. Reports are signed ([`super::signature`]) like requests to the
+//! gateway:
+//!
+//! ```text
+//! POST /api/v1/messages/reports
+//! Content-Type: application/json
+//! Yepiao-Signature: HEX                signature of `yepiao/gateway/v1|report|SECONDS|BODY`, key ring `gateway`
+//!
+//! {"reports":[{"id":"…","state":"delivered"}]}
+//! ```
+//!
+//! A report can arrive twice, late, or for a deleted message. The service applies the parts that are still relevant, and always
+//! sends the same reply.
+
+mod alert_webhook;
+mod courier;
+mod direct;
+mod http;
+mod outbox;
+mod provider;
+mod reports;
+mod stamp_authority;
+mod webhook;
+
+use std::fmt;
+use std::sync::Arc;
+
+pub use alert_webhook::AlertWebhook;
+pub(crate) use courier::SenderThreads;
+pub use outbox::{Outbox, TestMessage};
+use provider::ProviderGateway;
+pub(crate) use provider::SmsFinding;
+pub use provider::{Provider, ProviderSettings, SmsLevel};
+pub use stamp_authority::StampAuthority;
+use ureq::tls::RootCerts;
+use webhook::Webhook;
+use yepiao_assembly::message::kind::Kind;
+use yepiao_assembly::message::set::{CodeUse, Registration, TemplateSet};
+use yepiao_assembly::message::template::Rendered;
+use yepiao_assembly::message::text::{Text, Values};
+use yepiao_election::language;
+use yepiao_flows::base::secrets::{Secrets, SmsKeys};
+use yepiao_flows::owners::messages::{Coverage, Topic};
+use yepiao_flows::owners::sending::{OutgoingMessage, SendOutcome, SendResult};
+use yepiao_flows::owners::sms_health::Outage;
+use zeroize::Zeroizing;
+
+use crate::outside::signature::{SignatureKeys, SignatureSubject, SignedRequest};
+use crate::state::service::{Keys, StartFault};
+
+/// How many calls to the provider may run at once. At 200 ms a call, that allows at most 320 codes a second.
+const DEFAULT_CALLS: usize = 64;
+/// Each call takes a thread and a connection.
+const MAX_CALLS: usize = 256;
+
+/// Settings for sending SMS.
+#[derive(Debug, Clone)]
+pub struct Sms {
+    /// The gateway's URL. If it is not set, messages are kept in memory when test keys are used, and are not sent at all
+    /// otherwise.
+    pub url: Option<String>,
+    /// The sender's signature, shown in 【】 at the start of each message. Registered with the carrier; 2 to 12 characters.
+    pub signature: String,
+}
+
+impl Default for Sms {
+    fn default() -> Self {
+        Self { url: None, signature: "业主大会".into() }
+    }
+}
+
+/// The set of SMS templates to use. The sets use different template names, so a gateway cannot confuse them.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SmsTemplates {
+    /// The templates of the first release ([`Sms::templates`]). Operators may have registered them with their carrier.
+    First,
+    /// The templates that meet the carriers' current approval rules ([`Sms::reviewed_templates`]).
+    Second,
+}
+
+impl From<SmsTemplates> for TemplateSet {
+    fn from(templates: SmsTemplates) -> Self {
+        match templates {
+            SmsTemplates::First => Self::First,
+            SmsTemplates::Second => Self::Second,
+        }
+    }
+}
+
+impl Sms {
+    /// Returns the templates of a set as they are handed in for review.
+    #[doc(hidden)]
+    pub fn registrations(&self, set: TemplateSet, public_url: &str) -> Vec<Registration> {
+        set.registrations(&self.signature, host(public_url))
+    }
+
+    /// Returns the templates that carriers now approve, each with its name, text and carrier rule (in Chinese and English).
+    pub fn reviewed_templates(&self, public_url: &str) -> Vec<(&'static str, String, [&'static str; 2])> {
+        let host = host(public_url);
+        Text::ALL
+            .into_iter()
+            .chain([Text::RECORD_CODE, Text::REMINDER, Text::ESTATE_CODE])
+            .map(|text| (text.name, text.words(&self.signature, host), text.category.rule()))
+            .collect()
+    }
+
+    /// Returns the name and text of each template of the first release.
+    pub fn templates(&self, public_url: &str) -> Vec<(&'static str, String)> {
+        let host = host(public_url);
+        Kind::ALL.iter().map(|kind| (kind.word(), kind.words(&self.signature, host))).collect()
+    }
+
+    /// Checks these settings with the given keys. Returns how messages would be sent.
+    pub fn check(&self, keys: &Keys, public_url: &str) -> Result<Way, StartFault> {
+        Ok(SmsSender::new(self, &keys.parse()?, public_url)?.mode)
+    }
+}
+
+/// How messages are sent.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Way {
+    /// Messages are sent to the operator's gateway or provider.
+    Webhook,
+    /// Messages are stored in a list in memory.
+    Outbox,
+    /// Messages are not sent; they stay queued until they expire.
+    Nowhere,
+}
+
+/// A wrong setting, or why a test message was not sent. It says what to do, in Chinese and English.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SmsFault(pub language::Text<String>);
+
+impl SmsFault {
+    fn new(zh: impl Into<String>, en: impl Into<String>) -> Self {
+        Self([zh.into(), en.into()])
+    }
+}
+
+impl fmt::Display for SmsFault {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self([_, en]) = self;
+        f.write_str(en)
+    }
+}
+
+/// A [`StartFault`] has one text, so it gets both languages.
+impl From<SmsFault> for StartFault {
+    fn from(SmsFault([zh, en]): SmsFault) -> Self {
+        Self::Sms(format!("{zh} / {en}"))
+    }
+}
+
+const fn outcome_label(outcome: &SendOutcome) -> &'static str {
+    match outcome {
+        SendOutcome::Accepted | SendOutcome::Submitted { .. } => "taken",
+        SendOutcome::Refused | SendOutcome::NumberRefused => "refused",
+        SendOutcome::InProgress => "at_work",
+        SendOutcome::Unreachable { .. } => "unreachable",
+        SendOutcome::Unknown { .. } => "unknown",
+        SendOutcome::Postponed { .. } => "phone_limit",
+        SendOutcome::Held(_) => "held",
+    }
+}
+
+/// A message in the format that is sent to a gateway.
+struct GatewayMessage<'l> {
+    /// The message id. It does not change when the message is retried.
+    id: &'l str,
+    /// The name of the template that the carrier approved.
+    template: &'static str,
+    phone: &'l str,
+    values: &'l Values,
+    /// The complete text.
+    text: &'l str,
+    /// The current time, in milliseconds UTC.
+    now: i64,
+}
+
+/// Sends messages to phones.
+trait Gateway: Send + Sync {
+    /// Passes a message to the gateway for sending.
+    fn send(&self, message: &GatewayMessage<'_>) -> SendResult;
+}
+
+/// Sends SMS as configured.
+pub struct SmsSender {
+    mode: Way,
+    gateway: Option<Arc<dyn Gateway>>,
+    /// The same gateway, if it is a built-in provider.
+    provider_gateway: Option<Arc<ProviderGateway>>,
+    provider_keys: Option<SmsKeys>,
+    webhook_url: Option<String>,
+    /// Whether the secrets are for tests.
+    is_test: bool,
+    outbox: Option<Outbox>,
+    signature_keys: Option<SignatureKeys>,
+    signature: String,
+    host: String,
+    templates: TemplateSet,
+    /// How many calls may run at once.
+    calls: usize,
+}
+
+impl fmt::Debug for SmsSender {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Post({:?})", self.mode)
+    }
+}
+
+/// Returns the service's URL without `https://`, as people type it.
+pub fn host(public_url: &str) -> &str {
+    public_url.split_once("://").map_or(public_url, |(_, host)| host)
+}
+
+impl SmsSender {
+    /// Checks the settings and creates the gateway.
+    pub fn new(settings: &Sms, secrets: &Secrets, public_url: &str) -> Result<Self, StartFault> {
+        let host = host(public_url);
+        for kind in Kind::ALL {
+            kind.template(&settings.signature, host).map_err(|fault| StartFault::Sms(fault.to_string()))?;
+        }
+        for text in Text::ALL {
+            text.template(&settings.signature, host).map_err(|fault| StartFault::Sms(fault.to_string()))?;
+        }
+        let signature_keys = secrets.gateway.as_ref().map(SignatureKeys::new);
+        let (mode, gateway, outbox): (_, Option<Arc<dyn Gateway>>, _) = match &settings.url {
+            Some(url) => {
+                let keys = signature_keys.clone().ok_or_else(|| StartFault::Secrets("gateway: there are no keys".into()))?;
+                let webhook = Webhook::new(url, secrets.is_test, keys, http::build_agent(RootCerts::WebPki))?;
+                (Way::Webhook, Some(Arc::new(webhook)), None)
+            }
+            None if secrets.is_test => {
+                let outbox = Outbox::default();
+                (Way::Outbox, Some(Arc::new(outbox.clone())), Some(outbox))
+            }
+            None => (Way::Nowhere, None, None),
+        };
+        let (signature, host) = (settings.signature.clone(), host.to_owned());
+        Ok(Self {
+            mode,
+            gateway,
+            provider_gateway: None,
+            provider_keys: secrets.sms.clone(),
+            webhook_url: settings.url.clone(),
+            is_test: secrets.is_test,
+            outbox,
+            signature_keys,
+            signature,
+            host,
+            templates: TemplateSet::First,
+            calls: DEFAULT_CALLS,
+        })
+    }
+
+    /// Creates a sender that belongs to no service.
+    pub fn open(settings: &Sms, keys: &Keys, public_url: &str) -> Result<Self, StartFault> {
+        Self::new(settings, &keys.parse()?, public_url)
+    }
+
+    pub const fn way(&self) -> Way {
+        self.mode
+    }
+
+    pub const fn set_templates(&mut self, templates: TemplateSet) {
+        self.templates = templates;
+    }
+
+    /// Which messages the provider and the registered templates can carry.
+    pub fn coverage(&self) -> Coverage {
+        if self.is_codes_only() {
+            Coverage::CodesOnly
+        } else if self.templates.is_fourth() {
+            Coverage::Everything
+        } else if self.templates.includes_third() {
+            Coverage::Decisions
+        } else {
+            Coverage::Notices
+        }
+    }
+
+    /// Whether the codes of this use cannot be counted on, because of the settings or an outage.
+    pub fn are_codes_out(&self, code_use: CodeUse, outage: &Outage) -> bool {
+        let lacks_id = |name: &str| self.provider_gateway.as_deref().is_some_and(|provider| provider.check_has_id(name).is_err());
+        self.gateway.is_none() || self.templates.code_templates(code_use).iter().any(|name| outage.stops(name) || lacks_id(name))
+    }
+
+    /// The signature, under which owners see the messages.
+    pub fn signature(&self) -> &str {
+        &self.signature
+    }
+
+    /// Whether the message with a slip's serial says where to enter it.
+    pub fn slip_has_link(&self) -> bool {
+        self.templates.has_link()
+    }
+
+    /// Who gets phone numbers and texts, in Chinese and English. `None` if no message leaves the service.
+    pub(crate) fn recipient_name(&self) -> Option<language::Text> {
+        let name = match self.provider() {
+            Provider::Webhook => ["运营单位选用的短信公司", "The SMS company that the operator uses"],
+            Provider::Aliyun | Provider::AliyunVerify => ["阿里云", "Alibaba Cloud"],
+            Provider::Tencent => ["腾讯云", "Tencent Cloud"],
+        };
+        (self.mode == Way::Webhook).then_some(name)
+    }
+
+    /// The in-memory outbox, which exists only in the demo and in tests.
+    pub const fn outbox(&self) -> Option<&Outbox> {
+        self.outbox.as_ref()
+    }
+
+    pub(crate) fn uses_first_templates(&self) -> bool {
+        self.templates == TemplateSet::First
+    }
+
+    /// Whether a report carries the gateway's valid and recent signature.
+    pub fn is_report_authentic(&self, report: &SignedRequest<'_>, now: i64) -> bool {
+        self.signature_keys.as_ref().is_some_and(|keys| report.is_valid(SignatureSubject::Report, keys, now))
+    }
+
+    /// Fills in the template and hands the message to the gateway.
+    fn send(&self, gateway: &dyn Gateway, message: &OutgoingMessage, now: i64) -> SendResult {
+        // Template and values were checked before, so this fails only for a message queued by another version of the program.
+        let Some((template, values, text)) = self.render(message) else { return SendOutcome::Refused.into() };
+        gateway.send(&GatewayMessage {
+            id: &message.id,
+            template,
+            phone: &message.phone,
+            values: &values,
+            text: text.text(),
+            now,
+        })
+    }
+
+    /// Returns the name of the message's template, the template's values, and the complete text.
+    fn render(&self, message: &OutgoingMessage) -> Option<(&'static str, Values, Rendered)> {
+        let as_queued = |text: Text| Some((text.name, text.template(&self.signature, &self.host).ok()?, message.values.clone()));
+        let (name, template, values) = match message.kind {
+            Topic::Standard(kind) => self.templates.select(kind, &message.values, &self.signature, &self.host)?,
+            Topic::Reminder => as_queued(self.templates.reminder())?,
+            Topic::Decision(decision) if self.templates.includes_decision(decision) => as_queued(decision.text())?,
+            Topic::Alert(alert) if self.templates.is_fourth() => as_queued(alert.text())?,
+            // It was queued before the operator went back to an older set.
+            Topic::Decision(_) | Topic::Alert(_) => return None,
+        };
+        let rendered = template.render(&values).ok()?;
+        Some((name, values, rendered))
+    }
+}
+
+/// A text that is erased from memory after use, because it contains a phone number and perhaps a code.
+type SecretBytes = Zeroizing<Vec<u8>>;

@@ -1,0 +1,62 @@
+//! Keeps messages in memory instead of sending them, for the demo and for tests.
+
+use std::collections::VecDeque;
+use std::sync::{Arc, Mutex, PoisonError};
+
+use serde::Serialize;
+use yepiao_flows::owners::sending::{SendOutcome, SendResult};
+
+use crate::outside::gateway::{Gateway, GatewayMessage};
+
+/// Maximum number of stored messages; the oldest are dropped.
+const MAX_MESSAGES: usize = 1000;
+
+/// A message that would have been sent.
+#[derive(Debug, Clone, Serialize)]
+pub struct TestMessage {
+    pub id: String,
+    template: &'static str,
+    phone: String,
+    pub text: String,
+    /// When the message was sent, in milliseconds UTC.
+    at: i64,
+}
+
+impl TestMessage {
+    /// The one-time code, if the message contains one.
+    pub fn code(&self) -> Option<&str> {
+        self.text.split(|c: char| !c.is_ascii_digit()).find(|digits| digits.len() == 6).filter(|_| self.template == "code")
+    }
+}
+
+/// The list of messages. Clones share it.
+#[derive(Debug, Clone, Default)]
+pub struct Outbox(Arc<Mutex<VecDeque<TestMessage>>>);
+
+impl Outbox {
+    /// All messages, oldest first.
+    pub fn messages(&self) -> Vec<TestMessage> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).iter().cloned().collect()
+    }
+}
+
+impl Gateway for Outbox {
+    fn send(&self, message: &GatewayMessage<'_>) -> SendResult {
+        let mut messages = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        // Accept a repeated message without storing it again, as a gateway should.
+        if messages.iter().any(|stored| stored.id == message.id) {
+            return SendOutcome::Accepted.into();
+        }
+        if messages.len() >= MAX_MESSAGES {
+            messages.pop_front();
+        }
+        messages.push_back(TestMessage {
+            id: message.id.to_owned(),
+            template: message.template,
+            phone: message.phone.to_owned(),
+            text: message.text.to_owned(),
+            at: message.now,
+        });
+        SendOutcome::Accepted.into()
+    }
+}

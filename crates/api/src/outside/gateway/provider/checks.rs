@@ -1,0 +1,217 @@
+//! What the operator can find out before the first owner needs a message: the settings and the account.
+
+use yepiao_assembly::message::set::template_title;
+use yepiao_election::language::Text;
+use yepiao_flows::owners::sms_holds::{self, HoldReason};
+use yepiao_flows::owners::sms_signature::{self, CarrierFault};
+
+use crate::outside::gateway::provider::{
+    ErrorClass, Provider, ProviderError, ProviderGateway, RegisteredTemplate, SignatureStatus,
+};
+use crate::outside::gateway::{GatewayMessage, SmsFault, SmsSender};
+
+/// How much a finding matters.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SmsLevel {
+    Good,
+    Note,
+    Bad,
+}
+
+/// The result of one check.
+#[derive(Debug, Clone)]
+pub struct SmsFinding {
+    pub level: SmsLevel,
+    /// What was found and what to do, in Chinese and English.
+    pub words: Text<String>,
+}
+
+impl SmsFinding {
+    /// A fault of the named templates.
+    fn about_templates(names: &[&str], reason: HoldReason) -> Self {
+        let titles: Vec<&str> = names.iter().map(|name| template_title(name)).collect();
+        let ([zh, _], [_, en]) = (sms_holds::explain(reason, &titles.join("、")), sms_holds::explain(reason, &names.join(", ")));
+        Self { level: SmsLevel::Bad, words: [zh, en] }
+    }
+
+    /// The carriers with which the signature is not filed. `None` if there are none.
+    pub(crate) fn about_carriers(faults: &[CarrierFault]) -> Option<Self> {
+        let level = if faults.iter().any(CarrierFault::needs_action) { SmsLevel::Bad } else { SmsLevel::Note };
+        Some(Self { level, words: sms_signature::explain(faults)? })
+    }
+}
+
+impl ProviderError {
+    /// Says what is wrong and what to do, in Chinese and English.
+    fn explain(&self) -> Text<String> {
+        let [zh, en] = match self.class {
+            ErrorClass::Hold(reason) => return sms_holds::explain(reason, &self.code),
+            ErrorClass::Refused => {
+                ["短信公司不接受。请在它的网站上查这个错误码", "the provider refused. Look up this error code on its website"]
+            }
+            ErrorClass::Number => {
+                ["这个手机号不对，或者被运营商屏蔽了。请换一个号码", "this phone number is wrong or blocked. Use another number"]
+            }
+            ErrorClass::PhoneLimit(_) => [
+                "这个手机号收的短信太多了。请过一会儿再试，或者换一个号码",
+                "this phone has had too many messages. Try again later, or use another number",
+            ],
+            ErrorClass::Temporary | ErrorClass::Unknown => [
+                "连不上短信公司，或者它暂时有故障。请检查服务器能不能上网，过一会儿再试",
+                "the provider cannot be reached or has a fault. Check the server's network and try again later",
+            ],
+        };
+        [format!("{zh}（{}）", self.code), format!("{en} ({})", self.code)]
+    }
+}
+
+/// Takes the provider's "there is no such thing" as an answer. An error that is not known here says nothing about the thing.
+fn tolerate_missing<T>(result: Result<T, ProviderError>, missing: T) -> Result<T, ProviderError> {
+    match result {
+        Err(ProviderError { class: ErrorClass::Hold(HoldReason::Template | HoldReason::Signature), .. }) => Ok(missing),
+        result => result,
+    }
+}
+
+impl ProviderGateway {
+    pub(in crate::outside::gateway) fn check_has_id(&self, name: &str) -> Result<(), SmsFault> {
+        if self.templates.get(name).is_some_and(|template| template.id.is_some()) {
+            return Ok(());
+        }
+        Err(SmsFault(SmsFinding::about_templates(&[name], HoldReason::NoTemplateId).words))
+    }
+
+    /// Sends a message that is not queued, and explains a failure.
+    pub(in crate::outside::gateway) fn send_once(&self, message: &GatewayMessage<'_>) -> Result<(), SmsFault> {
+        self.submit(message).map(drop).map_err(|error| SmsFault(error.explain()))
+    }
+
+    /// Whether the provider may not let the operator register this template at all.
+    fn may_refuse(&self, template: &RegisteredTemplate) -> bool {
+        self.provider == Provider::Tencent && template.variables.iter().any(|name| name != "code")
+    }
+
+    /// Adds to `findings`, so that what was found before an error is kept.
+    fn ask_about_account(&self, findings: &mut Vec<SmsFinding>, now: i64) -> Result<(), ProviderError> {
+        let signature = tolerate_missing(self.api.ask_about_signature(&self.signature, now), Some(SignatureStatus::default()))?;
+        findings.extend(signature.as_ref().and_then(|status| {
+            if status.is_approved {
+                SmsFinding::about_carriers(&status.carrier_faults)
+            } else {
+                Some(SmsFinding { level: SmsLevel::Bad, words: sms_holds::explain(HoldReason::Signature, "") })
+            }
+        }));
+        let (mut approved, mut unapproved) = (Vec::new(), Vec::new());
+        for (name, id) in self.templates.iter().filter_map(|(name, template)| Some((*name, template.id.as_deref()?))) {
+            if tolerate_missing(self.api.is_template_approved(id, now), false)? {
+                approved.push(name);
+            } else {
+                unapproved.push(name);
+            }
+        }
+        if !unapproved.is_empty() {
+            findings.push(SmsFinding::about_templates(&unapproved, HoldReason::Template));
+        }
+        if !approved.is_empty() {
+            let count = approved.len();
+            let words = [
+                format!("密钥可以用，{count} 个模板已通过审核。余额请到短信公司的网站查看"),
+                format!("the keys work, and {count} templates are approved. The balance is on the provider's website"),
+            ];
+            findings.push(SmsFinding { level: SmsLevel::Good, words });
+        }
+        // A new account has no template ids yet, and silence would look like a check that has passed.
+        if findings.is_empty() {
+            let (level, words) = if signature.is_some() {
+                (SmsLevel::Good, ["密钥可以用，签名已通过审核", "the keys work, and the signature is approved"])
+            } else {
+                let words = [
+                    "还没有模板编号，所以没有向短信公司查询。填上编号以后，请再检查一次",
+                    "the provider was not asked, because no template has an id. Check again when one has",
+                ];
+                (SmsLevel::Note, words)
+            };
+            findings.push(SmsFinding { level, words: words.map(String::from) });
+        }
+        Ok(())
+    }
+}
+
+impl SmsSender {
+    /// Describes the settings of a built-in provider. It uses no network.
+    pub(crate) fn check_settings(&self) -> Vec<SmsFinding> {
+        let Some(gateway) = self.provider_gateway.as_deref() else { return Vec::new() };
+        let [zh, en] = gateway.provider.labels();
+        let mut findings =
+            vec![SmsFinding { level: SmsLevel::Good, words: [format!("通过{zh}发送"), format!("through {en}")] }];
+        if self.is_codes_only() {
+            let words = [
+                "只能发验证码：不能用短信发通知单编号、催票，也不能告诉业主“已收到您的选票”。要发这些短信，请改用单位的短信账号",
+                "only codes can be sent: no slip by SMS, no reminder, and no message that a ballot was received. Those need an organisation's SMS account",
+            ];
+            findings.push(SmsFinding { level: SmsLevel::Note, words: words.map(String::from) });
+        }
+        let list_missing = |may_refuse: bool| -> Vec<&str> {
+            let missing = gateway.templates.iter().filter(|(_, template)| template.id.is_none());
+            missing.filter(|(_, template)| gateway.may_refuse(template) == may_refuse).map(|(name, _)| *name).collect()
+        };
+        let (missing, refusable) = (list_missing(false), list_missing(true));
+        if !refusable.is_empty() {
+            let titles: Vec<&str> = refusable.iter().map(|name| template_title(name)).collect();
+            let words = [
+                format!(
+                    "带变量的模板还没有编号（{}），这些短信发不了。腾讯云可能不批准带变量的通知；不批准的话，通知单请用纸质的",
+                    titles.join("、")
+                ),
+                format!(
+                    "templates with variables have no id ({}), so these messages cannot be sent. Tencent may allow no variables in notices; then hand out slips on paper",
+                    refusable.join(", ")
+                ),
+            ];
+            findings.push(SmsFinding { level: SmsLevel::Note, words });
+        }
+        if !missing.is_empty() {
+            findings.push(SmsFinding::about_templates(&missing, HoldReason::NoTemplateId));
+        }
+        findings
+    }
+
+    /// Asks a built-in provider about keys, signature and templates. It blocks until the provider has answered.
+    pub fn check_account(&self, now: i64) -> Vec<SmsFinding> {
+        let Some(gateway) = self.provider_gateway.as_deref() else { return Vec::new() };
+        if self.is_codes_only() {
+            let words =
+                ["短信认证的账户不能查询。请发一条测试短信", "this kind of account cannot be queried. Send a test message"];
+            return vec![SmsFinding { level: SmsLevel::Note, words: words.map(String::from) }];
+        }
+        let mut findings = Vec::new();
+        match gateway.ask_about_account(&mut findings, now) {
+            Ok(()) => {}
+            // Keys that may only send are a careful operator's choice, and no fault.
+            Err(ProviderError { class: ErrorClass::Hold(HoldReason::Permission), code }) => {
+                let words = [
+                    format!(
+                        "这对密钥没有查询签名或模板的权限（{code}）。这不影响发送；请发一条测试短信，并到短信公司的网站查看签名和模板的状态"
+                    ),
+                    format!(
+                        "these keys lack the permission to ask about signature or templates ({code}). Send a test message, and look at both on the provider's website"
+                    ),
+                ];
+                findings.push(SmsFinding { level: SmsLevel::Note, words });
+            }
+            Err(error) => findings.push(SmsFinding { level: SmsLevel::Bad, words: error.explain() }),
+        }
+        findings
+    }
+
+    /// Whether a built-in provider says that the keys are wrong. It needs no template id, and blocks until there is an answer.
+    pub fn has_refused_keys(&self, now: i64) -> bool {
+        let Some(gateway) = self.provider_gateway.as_deref().filter(|_| !self.is_codes_only()) else { return false };
+        // Where signatures cannot be asked about, a question about any template shows it.
+        let answer = match gateway.api.ask_about_signature(&gateway.signature, now) {
+            Ok(None) => gateway.api.is_template_approved("0", now).map(drop),
+            answer => answer.map(drop),
+        };
+        answer.is_err_and(|error| error.class == ErrorClass::Hold(HoldReason::Keys))
+    }
+}

@@ -1,0 +1,274 @@
+//! The built-in SMS providers. Each signs its requests and sorts its error codes into a few classes ([`ErrorClass`]); what follows
+//! from a class is the same for all.
+//!
+//! Providers refuse inside HTTP 200, and their explanations can quote the phone number and the request. So only the body decides,
+//! and only its error code is kept or logged.
+
+mod aliyun;
+mod checks;
+mod settings;
+mod tencent;
+
+use std::collections::BTreeMap;
+
+pub(crate) use checks::SmsFinding;
+pub use checks::SmsLevel;
+use ring::{digest, hmac};
+use serde_json::Value;
+pub use settings::{Provider, ProviderSettings};
+use ureq::Agent;
+use yepiao_election::time::{BEIJING_OFFSET_MS, DAY_MS, HOUR_MS, MINUTE_MS};
+use yepiao_flows::base::secrets::SmsKeys;
+use yepiao_flows::owners::sending::{SendOutcome, SendResult};
+use yepiao_flows::owners::sms_holds::{HoldCause, HoldReason};
+use yepiao_flows::owners::sms_signature::CarrierFault;
+use zeroize::Zeroizing;
+
+use crate::outside::gateway::{Gateway, GatewayMessage, http};
+
+/// The pause after an attempt without an answer. It gives the carrier time to report, so that the lookup finds the message.
+const LOOKUP_PAUSE_MS: i64 = 2 * MINUTE_MS;
+/// The longest reply that is read.
+const MAX_REPLY_BYTES: u64 = 1 << 20;
+/// An error code with more digits than this could hold a one-time code or a phone number.
+const MAX_CODE_DIGITS: usize = 5;
+
+/// What an error of the provider means for the message.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum ErrorClass {
+    /// This message will never be taken, for a reason that is not known here.
+    Refused,
+    /// This phone number is wrong or blocked.
+    Number,
+    /// This phone has had too many messages for now.
+    PhoneLimit(LimitPeriod),
+    /// The operator has to do something.
+    Hold(HoldReason),
+    /// The message was not taken, and another attempt may work.
+    Temporary,
+    /// The message may have been taken.
+    Unknown,
+}
+
+/// The period in which a phone has had too many messages.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum LimitPeriod {
+    Minute,
+    Hour,
+    Day,
+}
+
+impl LimitPeriod {
+    /// How long to wait from `now`, in milliseconds.
+    const fn pause(self, now: i64) -> i64 {
+        match self {
+            Self::Minute => MINUTE_MS,
+            Self::Hour => HOUR_MS,
+            Self::Day => DAY_MS.saturating_sub(now.saturating_add(BEIJING_OFFSET_MS).rem_euclid(DAY_MS)),
+        }
+    }
+}
+
+/// A request that failed.
+#[derive(Debug)]
+pub(super) struct ProviderError {
+    pub(super) class: ErrorClass,
+    /// The provider's error code, or the kind of the network's error.
+    pub(super) code: String,
+}
+
+impl ProviderError {
+    fn new(class: ErrorClass, code: &str) -> Self {
+        Self { class, code: clean_code(code) }
+    }
+
+    fn unreadable() -> Self {
+        Self::new(ErrorClass::Unknown, "unreadable reply")
+    }
+}
+
+/// Keeps only what can be part of an error code, because the code is stored and shown.
+fn clean_code(code: &str) -> String {
+    let keeps_digits = code.chars().filter(char::is_ascii_digit).count() <= MAX_CODE_DIGITS;
+    let is_kept =
+        |c: &char| c.is_ascii_alphabetic() || matches!(c, '.' | '_' | ' ' | ':' | '-') || (keeps_digits && c.is_ascii_digit());
+    code.chars().filter(is_kept).take(80).collect()
+}
+
+/// A message with the provider's id of its template.
+struct Submission<'s> {
+    message: &'s GatewayMessage<'s>,
+    signature: &'s str,
+    template_id: &'s str,
+    /// The names and values of the variables, in the order of the text.
+    values: Vec<(&'s str, &'s str)>,
+}
+
+/// What the provider knows of a message to a phone.
+pub(super) struct SentMessage {
+    /// Our id of the message; empty if the provider does not tell it.
+    pub(super) id: String,
+    /// The provider's id of the message; empty if it does not tell it.
+    pub(super) reference: String,
+    /// `None` until the carrier has reported.
+    pub(super) is_delivered: Option<bool>,
+    /// The carrier's code for the result. It can be empty.
+    pub(super) code: String,
+}
+
+/// What the provider knows of a signature.
+#[derive(Default)]
+struct SignatureStatus {
+    is_approved: bool,
+    carrier_faults: Vec<CarrierFault>,
+}
+
+/// The requests of one provider. Times are milliseconds UTC.
+trait ProviderApi: Send + Sync {
+    /// Sends a message. Returns the provider's id of it.
+    fn submit(&self, submission: &Submission<'_>) -> Result<String, ProviderError>;
+
+    /// Lists messages to a phone, among them those that were sent around `sent_at`.
+    fn list_sent(&self, phone: &str, sent_at: i64, now: i64) -> Result<Vec<SentMessage>, ProviderError>;
+
+    fn is_template_approved(&self, template_id: &str, now: i64) -> Result<bool, ProviderError>;
+
+    /// `None` if the provider cannot be asked by the signature's text.
+    fn ask_about_signature(&self, signature: &str, now: i64) -> Result<Option<SignatureStatus>, ProviderError>;
+}
+
+/// Where and as whom requests are made.
+struct Endpoint {
+    /// Scheme, host and port.
+    origin: String,
+    agent: Agent,
+    keys: SmsKeys,
+}
+
+impl Endpoint {
+    fn host(&self) -> &str {
+        super::host(&self.origin)
+    }
+
+    /// Posts a request and returns the JSON of the reply, or null if it is none. Providers also explain errors with other statuses
+    /// than 200.
+    fn post(&self, query: &str, headers: &[(&str, &str)], body: &[u8]) -> Result<Value, ProviderError> {
+        let url = Zeroizing::new(format!("{}/{}{query}", self.origin, if query.is_empty() { "" } else { "?" }));
+        let request = headers.iter().fold(self.agent.post(url.as_str()), |request, (name, value)| request.header(*name, *value));
+        let reply = request.send(body).and_then(|mut reply| {
+            Ok((reply.status(), Zeroizing::new(reply.body_mut().with_config().limit(MAX_REPLY_BYTES).read_to_vec()?)))
+        });
+        let (status, reply) = reply.map_err(|error| {
+            let class = if http::is_unsent(&error) { ErrorClass::Temporary } else { ErrorClass::Unknown };
+            ProviderError::new(class, http::error_kind(&error))
+        })?;
+        // The parser's message is dropped, because it can quote the reply.
+        let reply: Value = serde_json::from_slice(&reply).unwrap_or_default();
+        if status.is_success() || reply.get("Code").or(reply.get("Response")).is_some() {
+            return Ok(reply);
+        }
+        Err(ProviderError::new(ErrorClass::Unknown, &format!("HTTP {}", status.as_u16())))
+    }
+}
+
+/// A template of the set in use.
+struct RegisteredTemplate {
+    /// The provider's id; `None` if the operator has not given it yet.
+    id: Option<String>,
+    /// The names of the variables, in the order of the text.
+    variables: Vec<String>,
+}
+
+/// A configured provider.
+pub(super) struct ProviderGateway {
+    provider: Provider,
+    api: Box<dyn ProviderApi>,
+    signature: String,
+    /// The templates that this provider can send, by name.
+    templates: BTreeMap<&'static str, RegisteredTemplate>,
+}
+
+impl ProviderGateway {
+    /// Sends a message. Returns the provider's id of it.
+    fn submit(&self, message: &GatewayMessage<'_>) -> Result<String, ProviderError> {
+        let template =
+            self.templates.get(message.template).ok_or_else(|| ProviderError::new(ErrorClass::Refused, "codes only"))?;
+        let template_id =
+            template.id.as_deref().ok_or_else(|| ProviderError::new(ErrorClass::Hold(HoldReason::NoTemplateId), ""))?;
+        let values = template.variables.iter().filter_map(|name| Some((name.as_str(), message.values.get(name)?.as_str())));
+        self.api.submit(&Submission { message, signature: &self.signature, template_id, values: values.collect() })
+    }
+
+    /// Lists messages to a phone, among them those that were sent around `sent_at`.
+    pub(super) fn list_sent(&self, phone: &str, sent_at: i64, now: i64) -> Result<Vec<SentMessage>, ProviderError> {
+        self.api.list_sent(phone, sent_at, now).inspect_err(|error| {
+            tracing::warn!(code = error.code.as_str(), "the SMS provider does not say what became of a message");
+        })
+    }
+
+    /// Whether the provider tells if the signature is filed with the carriers.
+    pub(super) fn tells_filing(&self) -> bool {
+        self.provider == Provider::Aliyun
+    }
+
+    /// The carriers with which the signature is not filed. `None` if the provider does not answer.
+    pub(super) fn list_carrier_faults(&self, now: i64) -> Option<Vec<CarrierFault>> {
+        let answer = self.api.ask_about_signature(&self.signature, now).inspect_err(|error| {
+            tracing::warn!(code = error.code.as_str(), "the SMS provider does not say whether the signature is filed");
+        });
+        Some(answer.ok()??.carrier_faults)
+    }
+}
+
+impl Gateway for ProviderGateway {
+    fn send(&self, message: &GatewayMessage<'_>) -> SendResult {
+        let (template, now) = (message.template, message.now);
+        let ProviderError { class, code } = match self.submit(message) {
+            Ok(reference) => {
+                let reference = Some(reference).filter(|_| !self.provider.is_codes_only());
+                return SendOutcome::Submitted { template, reference, sent_at: now }.into();
+            }
+            Err(error) => error,
+        };
+        tracing::warn!(code = code.as_str(), template, "the SMS provider does not take a message");
+        let outcome = match class {
+            ErrorClass::Refused => SendOutcome::Refused,
+            ErrorClass::Number => SendOutcome::NumberRefused,
+            ErrorClass::PhoneLimit(period) => SendOutcome::Postponed { pause: period.pause(now) },
+            ErrorClass::Hold(reason) => SendOutcome::Held(HoldCause { reason, template, code: code.clone() }),
+            ErrorClass::Temporary => SendOutcome::Unreachable { pause: 0 },
+            // Somebody is waiting for a code, and the same code twice does no harm.
+            ErrorClass::Unknown if message.values.contains_key("code") => SendOutcome::Unknown { pause: 0 },
+            ErrorClass::Unknown => SendOutcome::Unknown { pause: LOOKUP_PAUSE_MS },
+        };
+        SendResult { outcome, code }
+    }
+}
+
+fn sha256_hex(bytes: &[u8]) -> String {
+    hex::encode(digest::digest(&digest::SHA256, bytes))
+}
+
+fn hmac_sha256(key: &[u8], text: &str) -> hmac::Tag {
+    hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key), text.as_bytes())
+}
+
+/// Formats the whole seconds of a time as UTC.
+fn format_time(millis: i64, format: &str) -> String {
+    jiff::Timestamp::from_second(millis.div_euclid(1000)).unwrap_or_default().strftime(format).to_string()
+}
+
+/// The text at a JSON pointer; empty if there is none.
+fn text_at<'v>(value: &'v Value, pointer: &str) -> &'v str {
+    value.pointer(pointer).and_then(Value::as_str).unwrap_or_default()
+}
+
+/// The number at a JSON pointer. Alibaba writes some numbers as text.
+fn number_at(value: &Value, pointer: &str) -> Option<i64> {
+    value.pointer(pointer).and_then(Value::as_i64).or_else(|| text_at(value, pointer).parse().ok())
+}
+
+/// The list at a JSON pointer; empty if there is none.
+fn list_at<'v>(value: &'v Value, pointer: &str) -> &'v [Value] {
+    value.pointer(pointer).and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default()
+}

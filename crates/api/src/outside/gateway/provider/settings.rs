@@ -1,0 +1,299 @@
+//! The operator's choice of a provider, and the checks of its settings that need no network.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use yepiao_assembly::message::set;
+use yepiao_election::language::Text;
+use yepiao_flows::base::secrets::SmsKeys;
+
+use crate::outside::gateway::provider::aliyun::Aliyun;
+use crate::outside::gateway::provider::tencent::Tencent;
+use crate::outside::gateway::provider::{Endpoint, ProviderApi, ProviderGateway, RegisteredTemplate};
+use crate::outside::gateway::webhook::Webhook;
+use crate::outside::gateway::{DEFAULT_CALLS, MAX_CALLS, SmsFault, SmsSender, Way, http};
+use crate::state::urls;
+
+const DEFAULT_REGION: &str = "ap-guangzhou";
+/// The name under which 短信认证 gets the one template that it uses for all codes.
+const SHARED_CODE_TEMPLATE: &str = "code";
+
+/// Who carries the messages.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Provider {
+    /// The operator's own gateway, if there is one.
+    Webhook,
+    Aliyun,
+    /// Alibaba's 短信认证, which is open to individuals and sends only codes.
+    AliyunVerify,
+    Tencent,
+}
+
+impl Provider {
+    /// The word of `--sms-provider`.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Webhook => "webhook",
+            Self::Aliyun => "aliyun",
+            Self::AliyunVerify => "aliyun-verify",
+            Self::Tencent => "tencent",
+        }
+    }
+
+    pub fn parse(word: &str) -> Option<Self> {
+        [Self::Webhook, Self::Aliyun, Self::AliyunVerify, Self::Tencent].into_iter().find(|provider| provider.as_str() == word)
+    }
+
+    /// The product's name in Chinese and English.
+    pub const fn labels(self) -> Text {
+        match self {
+            Self::Webhook => ["自己的短信网关", "a gateway of your own"],
+            Self::Aliyun => ["阿里云短信服务", "Alibaba Cloud SMS"],
+            Self::AliyunVerify => ["阿里云短信认证", "Alibaba Cloud SMS verification"],
+            Self::Tencent => ["腾讯云短信", "Tencent Cloud SMS"],
+        }
+    }
+
+    pub const fn is_codes_only(self) -> bool {
+        matches!(self, Self::AliyunVerify)
+    }
+
+    /// The website on which the operator pays and sees signature, templates and sent messages.
+    pub const fn console(self) -> Option<&'static str> {
+        match self {
+            Self::Webhook => None,
+            Self::Aliyun => Some("dysms.console.aliyun.com"),
+            Self::AliyunVerify => Some("dypns.console.aliyun.com"),
+            Self::Tencent => Some("console.cloud.tencent.com/smsv2"),
+        }
+    }
+
+    /// What the operator has to know about this provider's treatment of a template's variables, in Chinese and English.
+    pub fn advise_on_variables(self, template: &set::Registration) -> Option<Text> {
+        match (self, template.is_code) {
+            _ if template.variables.is_empty() => None,
+            (Self::Aliyun, true) => Some(["code 的变量属性选“仅数字”", "as the 变量属性 of code, choose 仅数字 (digits only)"]),
+            (Self::Aliyun, false) => {
+                Some(["每个变量的变量属性都选“其他号码”", "as the 变量属性 of each variable, choose 其他号码 (other number)"])
+            }
+            (Self::Tencent, false) => Some([
+                "腾讯云可能不批准带变量的通知。不批准就空着编号：只是这一种短信发不了",
+                "Tencent may allow no variables in notices. Then leave the id empty: only this message cannot be sent",
+            ]),
+            _ => None,
+        }
+    }
+
+    /// Rewrites `【signature】…{name}…` as the provider's console wants it: without the signature, and with its form of variables.
+    pub fn format_template(self, words: &str) -> String {
+        let body = words.split_once('】').map_or(words, |(_, body)| body);
+        match self {
+            Self::Webhook => words.to_owned(),
+            Self::Aliyun | Self::AliyunVerify => body.replace('{', "${"),
+            Self::Tencent => (1..=u8::MAX)
+                .zip(set::variables(body))
+                .fold(body.to_owned(), |text, (position, name)| text.replace(&format!("{{{name}}}"), &format!("{{{position}}}"))),
+        }
+    }
+}
+
+/// The settings of a provider as the operator typed them. An empty text is not set.
+#[derive(Debug, Clone, Default)]
+pub struct ProviderSettings {
+    pub provider: String,
+    /// Replaces the provider's own address.
+    pub endpoint: String,
+    /// The path of a PEM file with the only authorities that are trusted.
+    pub ca_file: String,
+    /// `name=id,name=id`.
+    pub template_ids: String,
+    /// Tencent's `SmsSdkAppId`.
+    pub app_id: String,
+    /// Tencent's region.
+    pub region: String,
+    /// How many calls may run at once.
+    pub calls: String,
+}
+
+impl ProviderSettings {
+    fn parse_calls(&self) -> Result<usize, SmsFault> {
+        let calls = if self.calls.is_empty() { Some(DEFAULT_CALLS) } else { self.calls.parse().ok() };
+        calls.filter(|calls| (1..=MAX_CALLS).contains(calls)).ok_or_else(|| {
+            SmsFault::new(
+                format!("--sms-calls 要写 1 到 {MAX_CALLS} 之间的整数；不写就是 {DEFAULT_CALLS}"),
+                format!("--sms-calls has to be a whole number from 1 to {MAX_CALLS}; the default is {DEFAULT_CALLS}"),
+            )
+        })
+    }
+
+    pub fn parse_provider(&self) -> Result<Provider, SmsFault> {
+        let word = self.provider.as_str();
+        Provider::parse(if word.is_empty() { "webhook" } else { word }).ok_or_else(|| {
+            SmsFault::new(
+                format!("--sms-provider：没有“{word}”，请写 aliyun、aliyun-verify、tencent 或 webhook"),
+                format!("--sms-provider: there is no {word:?}; write aliyun, aliyun-verify, tencent or webhook"),
+            )
+        })
+    }
+}
+
+fn is_number(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+fn is_word(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-'))
+}
+
+/// Reads `name=id,name=id`. An id may be empty while its template is in review.
+fn parse_template_ids<'t>(text: &'t str, provider: Provider, names: &[&str]) -> Result<BTreeMap<&'t str, &'t str>, SmsFault> {
+    let fault = |zh: String, en: String| SmsFault::new(format!("--sms-template-ids：{zh}"), format!("--sms-template-ids: {en}"));
+    let mut ids = BTreeMap::new();
+    for entry in text.split([',', '，']).map(str::trim).filter(|entry| !entry.is_empty()) {
+        let Some((name, id)) = entry.split_once(['=', '＝']).map(|(name, id)| (name.trim(), id.trim())) else {
+            return Err(fault(
+                format!("“{entry}”要写成 模板名=编号，几个模板之间用逗号隔开"),
+                format!("write {entry:?} as name=id, with commas between the templates"),
+            ));
+        };
+        if !names.contains(&name) {
+            let names = names.join(", ");
+            return Err(fault(
+                format!("现在用的这套模板（--sms-templates）里没有 {name}，只有：{names}"),
+                format!("the set in use (--sms-templates) has no template {name}, only: {names}"),
+            ));
+        }
+        let is_valid = if provider == Provider::Tencent { is_number(id) } else { is_word(id) };
+        if !id.is_empty() && !is_valid {
+            let example = if provider == Provider::Aliyun { "SMS_123456789" } else { "100001" };
+            return Err(fault(
+                format!("{name} 的编号“{id}”不对，应当像 {example}"),
+                format!("{id:?} is no id for {name}; an id looks like {example}"),
+            ));
+        }
+        if ids.insert(name, id).is_some() {
+            return Err(fault(format!("{name} 写了两次"), format!("{name} is given twice")));
+        }
+    }
+    ids.retain(|_, id| !id.is_empty());
+    Ok(ids)
+}
+
+impl SmsSender {
+    /// Checks a provider's settings and sends through it from now on. Call it after the set of templates is chosen.
+    pub fn set_provider(&mut self, settings: &ProviderSettings) -> Result<(), SmsFault> {
+        let provider = settings.parse_provider()?;
+        self.calls = settings.parse_calls()?;
+        let agent = http::build_agent(http::read_authorities(&settings.ca_file)?);
+        let default_origin = match provider {
+            Provider::Webhook => {
+                if let Some((url, keys)) = self.webhook_url.as_deref().zip(self.signature_keys.clone()) {
+                    self.gateway = Some(Arc::new(Webhook::new(url, self.is_test, keys, agent)?));
+                }
+                return Ok(());
+            }
+            Provider::Aliyun => "https://dysmsapi.aliyuncs.com",
+            Provider::AliyunVerify => "https://dypnsapi.aliyuncs.com",
+            Provider::Tencent => "https://sms.tencentcloudapi.com",
+        };
+        let endpoint =
+            Endpoint { origin: self.choose_origin(&settings.endpoint, default_origin)?, agent, keys: self.checked_keys()? };
+        let api: Box<dyn ProviderApi> = if provider == Provider::Tencent {
+            Box::new(build_tencent(endpoint, settings)?)
+        } else {
+            Box::new(Aliyun { endpoint, is_codes_only: provider.is_codes_only() })
+        };
+        let templates = self.register_templates(provider, &settings.template_ids)?;
+        let gateway = Arc::new(ProviderGateway { provider, api, signature: self.signature.clone(), templates });
+        self.provider_gateway = Some(Arc::clone(&gateway));
+        self.gateway = Some(gateway);
+        (self.mode, self.outbox) = (Way::Webhook, None);
+        Ok(())
+    }
+
+    pub fn provider(&self) -> Provider {
+        self.provider_gateway.as_ref().map_or(Provider::Webhook, |gateway| gateway.provider)
+    }
+
+    pub fn is_codes_only(&self) -> bool {
+        self.provider().is_codes_only()
+    }
+
+    fn choose_origin(&self, endpoint: &str, default_origin: &str) -> Result<String, SmsFault> {
+        let endpoint = endpoint.trim_end_matches('/');
+        if endpoint.is_empty() && self.is_test {
+            return Err(SmsFault::new(
+                "测试用的密钥文件不会连接真的短信公司：请用 --sms-endpoint 指定模拟的地址，或者换用正式的密钥文件",
+                "with secrets for tests no real provider is called: name a mock with --sms-endpoint, or use real secrets",
+            ));
+        }
+        if !endpoint.is_empty() && !urls::is_origin(endpoint, false) {
+            return Err(SmsFault::new(
+                "--sms-endpoint 要写成 https://主机名，后面不带路径；只有本机可以用 http://",
+                "--sms-endpoint has to be https://HOST, without a path; http:// is only for this machine",
+            ));
+        }
+        Ok(if endpoint.is_empty() { default_origin } else { endpoint }.to_owned())
+    }
+
+    fn checked_keys(&self) -> Result<SmsKeys, SmsFault> {
+        let is_key = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_graphic());
+        self.provider_keys.clone().filter(|keys| is_key(&keys.key_id) && is_key(&keys.key_secret)).ok_or_else(|| {
+            SmsFault::new(
+                "密钥文件里要有 [sms]，下面两行是短信公司给的 key_id = \"…\" 和 key_secret = \"…\"，里面不能有空格或汉字",
+                "the secrets file needs [sms] with the provider's key_id = \"…\" and key_secret = \"…\", both without spaces",
+            )
+        })
+    }
+
+    /// Gives each template that the provider can send its id.
+    fn register_templates(&self, provider: Provider, ids: &str) -> Result<BTreeMap<&'static str, RegisteredTemplate>, SmsFault> {
+        let templates = self.templates.registrations(&self.signature, &self.host);
+        let mut names: Vec<&str> = templates.iter().map(|template| template.name).collect();
+        if provider.is_codes_only() && !names.contains(&SHARED_CODE_TEMPLATE) {
+            names.insert(0, SHARED_CODE_TEMPLATE);
+        }
+        // Whoever changes from the third set only adds ids.
+        if self.templates.is_fourth() {
+            names.push(set::PAPER_RECORDED.name);
+        }
+        let ids = parse_template_ids(ids, provider, &names)?;
+        let shared_id = ids.get(SHARED_CODE_TEMPLATE).filter(|_| provider.is_codes_only());
+        let templates = templates.into_iter().filter(|template| template.is_code || !provider.is_codes_only());
+        let register = |set::Registration { name, variables, .. }| {
+            let id = ids.get(name).or(shared_id).map(|id| (*id).to_owned());
+            (name, RegisteredTemplate { id, variables })
+        };
+        Ok(templates.map(register).collect())
+    }
+}
+
+fn build_tencent(endpoint: Endpoint, settings: &ProviderSettings) -> Result<Tencent, SmsFault> {
+    if !is_number(&settings.app_id) {
+        return Err(SmsFault::new(
+            "腾讯云短信要有 --sms-app-id：控制台“应用管理”里的 SDKAppID，是一串数字，像 1400006666",
+            "Tencent Cloud SMS needs --sms-app-id: the SDKAppID of the console's application, digits like 1400006666",
+        ));
+    }
+    let region = if settings.region.is_empty() { DEFAULT_REGION } else { settings.region.as_str() };
+    if !is_word(region) {
+        return Err(SmsFault::new(
+            "--sms-region 不对，应当像 ap-guangzhou",
+            "--sms-region is wrong; a region looks like ap-guangzhou",
+        ));
+    }
+    Ok(Tencent { endpoint, app_id: settings.app_id.clone(), region: region.to_owned() })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_console_gets_its_own_form_of_a_template() {
+        let words = "【湖光社区】前四位 {first}，后四位 {second}。";
+        assert_eq!(Provider::Aliyun.format_template(words), "前四位 ${first}，后四位 ${second}。");
+        assert_eq!(Provider::Tencent.format_template(words), "前四位 {1}，后四位 {2}。");
+        assert_eq!(Provider::Webhook.format_template(words), words);
+    }
+}

@@ -1,0 +1,55 @@
+//! 附件目录: the files that were announced with a poll, each with its digest and a QR code that opens it.
+
+use maud::{Markup, html};
+use yepiao_flows::voting::annexes::{self as files, PlacedAnnex};
+use yepiao_flows::voting::polls::Poll;
+
+use crate::render::print::frame::{Frame, Sheet};
+use crate::render::print::{Document, QrLink, annexes, shorten_digest};
+
+/// The sentence that says where printed copies of the annexes are. Empty if the poll has no annexes.
+pub(super) fn describe_copies(poll: &Poll) -> String {
+    match &poll.contact {
+        _ if files::list(poll).is_empty() => String::new(),
+        Some(contact) => format!("附件的纸质件放在{}，可以查阅。", contact.place),
+        None => "附件的纸质件请向工作人员索取。".into(),
+    }
+}
+
+fn describe_place(placed: &PlacedAnnex<'_>) -> String {
+    match (placed.item, placed.offer) {
+        (None, _) => "本次会议的附件".into(),
+        (Some(item), None) => format!("第 {item} 项的附件"),
+        (Some(item), Some(offer)) => format!("第 {item} 项“{offer}”的附件"),
+    }
+}
+
+/// Renders the list, or nothing if the poll has no annexes. `origin` is the service's origin URL.
+pub fn render(frame: &Frame, poll: &Poll, origin: &str) -> Markup {
+    let all = files::list(poll);
+    if all.is_empty() {
+        return html! {};
+    }
+    let body = html! {
+        p { "共 " (all.len()) " 份，和表决事项一同公告，不再更改。" (describe_copies(poll)) }
+        @for (number, placed) in (1_u32..).zip(&all) {
+            @let digest = placed.annex.sha256.to_string();
+            @let link = format!("{origin}/api/v1/public/polls/{}/annexes/{digest}", poll.row.id);
+            div.decided.file {
+                (QrLink { link: link.clone(), caption: "" }.render())
+                div {
+                    h2 { a href=(link) { (number) ". " (placed.annex.title) } }
+                    p { (describe_place(placed)) "，" (placed.annex.bytes.div_ceil(1024)) " kB。扫左边的二维码打开；在手机上看的，点文件名。" }
+                    p { "文件校验码 " (shorten_digest(&digest)) }
+                }
+            }
+        }
+    };
+    frame.render(&Sheet { class: "annex", title: "附件目录", body, ..Sheet::default() })
+}
+
+/// The list as a file of its own.
+pub fn to_document(frame: &Frame, poll: &Poll, origin: &str) -> Document {
+    let qr = QrLink { link: format!("{origin}/p/{}#/items", poll.row.id), caption: "扫码看全文" };
+    Document::new(&frame.letterhead, "附件目录", &[annexes::STYLE], render(&frame.clone().with_qr(qr), poll, origin))
+}

@@ -1,0 +1,503 @@
+//! Paper ballots (纸质选票) as one HTML file for printing: A4, without external resources. There is one ballot
+//! for each voter who was issued a paper ballot.
+//!
+//! The upper part is cut off and put on the envelope. It has the serial as text and as QR code, the address, and a signature
+//! field. The lower part is the ballot, with the questions and the area. It has neither serial nor name (`flows::voting::paper`),
+//! but tellers may recognise a home by its area, and the ballot warns of this.
+
+mod sheets;
+mod sizes;
+
+use maud::{Markup, PreEscaped, Render as _, html};
+use yepiao_assembly::fund::describe_amount;
+use yepiao_assembly::list::table::label_unit;
+use yepiao_election::outcome::Subject;
+use yepiao_election::package::ask::FAVOUR_AGAINST_ABSTAIN;
+use yepiao_election::package::{Agenda, AgendaItem, ChoiceItem, CommitteeItem, CommitteeVote};
+use yepiao_election::weight::SquareMetres;
+use yepiao_flows::voting::paper::IssuedPaper;
+use yepiao_flows::voting::polls::{self, Poll};
+
+use self::sheets::{Block, Height, QuestionLayout, paginate};
+use self::sizes::{FRAME_HEIGHT, FontSizes, LARGE_FONTS, SMALL_FONTS, measure_letterhead};
+use crate::render::print::frame::{Frame, strip_rehearsal_mark};
+use crate::render::print::offers::summarize_offer;
+use crate::render::print::{Document, annex_list, render_qr};
+
+/// Data printed on all ballots.
+pub struct Header<'h> {
+    frame: &'h Frame,
+    /// The poll's title.
+    title: String,
+    /// When the voting ends, in local time.
+    until: String,
+    /// The sentence that says where printed copies of the annexes are; empty if there are none.
+    copies: String,
+}
+
+impl<'h> Header<'h> {
+    pub fn new(frame: &'h Frame, poll: &Poll) -> Self {
+        Self {
+            frame,
+            title: strip_rehearsal_mark(&poll.title_with_extent()),
+            until: polls::format_voting_end(poll).unwrap_or_default(),
+            copies: annex_list::describe_copies(poll),
+        }
+    }
+}
+
+/// The CSS of ballots in both font sizes.
+pub(super) fn style() -> String {
+    [include_str!("../styles/ballots.css"), &LARGE_FONTS.css(), &SMALL_FONTS.css()].concat()
+}
+
+/// Maximum height of a text between a question and its checkboxes, in the large font. The ballot only refers to a taller text,
+/// which hangs with the notice and stands on the poll's page.
+const MAX_TEXT_HEIGHT: Height = 500;
+/// The same for 议事规则 and 管理规约, if that saves a sheet.
+const MAX_TIGHT_RULES_HEIGHT: Height = 120;
+/// Height of the envelope label, including the cut line.
+const LABEL_HEIGHT: Height = 550;
+/// Space below a title and above a table.
+const SPACING: Height = 10;
+
+const INSTRUCTIONS: &str = "在您选的那一格里打“√”。票上不要写名字，不要做别的记号。填好后装进信封，封好，在信封上签名。\
+    票上印有您的面积，计票人可能认出；用纸质选票的人少时，从合计也可能推算出您的选择。";
+
+/// The ballots as HTML; `None` if a serial is too long for a QR code.
+pub fn html(head: &Header<'_>, package: &Agenda, papers: &[IssuedPaper]) -> Option<String> {
+    let ballots = render_ballots(head, package, papers.iter().map(Some))?;
+    Some(Document::new(&head.frame.letterhead, "纸质选票", &[&style()], ballots).to_html())
+}
+
+/// A sample ballot that belongs to no voter.
+pub fn render_sample_ballot(head: &Header<'_>, package: &Agenda) -> Option<Document> {
+    let ballot = html! { div.page { (render_ballots(head, package, [None])?) } };
+    Some(Document::new(&head.frame.letterhead, "选票样张", &[&style()], ballot))
+}
+
+/// Renders one ballot for each entry of `papers`. A `None` entry gives a sample ballot.
+fn render_ballots<'p>(
+    head: &Header<'_>,
+    package: &Agenda,
+    papers: impl IntoIterator<Item = Option<&'p IssuedPaper>>,
+) -> Option<Markup> {
+    let BallotLayout { title, sheets, class } = lay_out_ballot(head, package);
+    let (poll_title, sheet_count) = (short_title(head), sheets.len());
+    Some(html! {
+        @for paper in papers {
+            @for (number, sheet) in (1_u32..).zip(&sheets) {
+                section class={ "paper brief " (class) } {
+                    @if number == 1 { (render_label(paper, &head.until)?) }
+                    (head.frame.letterhead.render())
+                    // The area is printed on every sheet, because votes are weighted by area and the sheets can get separated.
+                    p.mark {
+                        span { "专有部分面积：" @if let Some(paper) = paper { (SquareMetres(paper.area.unsigned_abs())) } @else { "（各户不同）" } " 平方米" }
+                        small { (poll_title) "　第 " (number) " 页，共 " (sheet_count) " 页" }
+                    }
+                    @if number == 1 { h1 { (title) } p.how { (instructions(head, sheet_count)) } }
+                    (PreEscaped(sheet))
+                }
+            }
+        }
+    })
+}
+
+/// Renders the envelope label, which the voter cuts off. It has a fixed height.
+fn render_label(paper: Option<&IssuedPaper>, until: &str) -> Option<Markup> {
+    let (room, name) =
+        paper.map_or_else(|| ("样张".to_owned(), "不能用于投票"), |paper| (label_unit(&paper.unit), paper.name.as_str()));
+    let class = match room.chars().count().saturating_add(name.chars().count()) {
+        0..=40 => "to",
+        41..=75 => "to long",
+        _ => "to longest",
+    };
+    Some(html! {
+        div.label {
+            @if let Some(paper) = paper { div.code { (render_qr(&paper.serial)?) } }
+            div {
+                p class=(class) { (room) "　" (name) }
+                @if let Some(paper) = paper {
+                    p { "编号 " span.serial { (paper.serial) } }
+                } @else {
+                    p { "正式的选票在这里印有房号、编号和二维码。" }
+                }
+                p { "剪下这一条，贴在信封上。" (until) " 前投进投票箱。" }
+                p.sign { "表决人签名：＿＿＿＿＿＿＿＿　日期：＿＿＿＿＿＿" }
+            }
+        }
+    })
+}
+
+/// The poll's title, shortened to fit beside the voter's floor area.
+fn short_title(head: &Header<'_>) -> String {
+    let mut shortened: String = head.title.chars().take(14).collect();
+    if shortened.len() < head.title.len() {
+        shortened.push('…');
+    }
+    shortened
+}
+
+fn instructions(head: &Header<'_>, sheet_count: usize) -> String {
+    let copies = &head.copies;
+    if sheet_count > 1 {
+        format!("{INSTRUCTIONS}{copies}这张票共 {sheet_count} 页，请一起装进信封。")
+    } else {
+        format!("{INSTRUCTIONS}{copies}")
+    }
+}
+
+/// The layout that all paper ballots of a poll share.
+struct BallotLayout {
+    title: String,
+    /// The HTML of the questions, one string per sheet.
+    sheets: Vec<String>,
+    /// The CSS class that selects the font sizes.
+    class: &'static str,
+}
+
+/// Lays the ballot out in the large font. Only to save a sheet does it take the small font, and then refer to short rules too.
+fn lay_out_ballot(head: &Header<'_>, package: &Agenda) -> BallotLayout {
+    let [large, tighter @ ..] =
+        [(LARGE_FONTS, MAX_TEXT_HEIGHT), (SMALL_FONTS, MAX_TEXT_HEIGHT), (SMALL_FONTS, MAX_TIGHT_RULES_HEIGHT)]
+            .map(|(sizes, max_rules_height)| lay_out_with_sizes(head, package, &sizes, max_rules_height));
+    tighter.into_iter().fold(large, |best, layout| if layout.sheets.len() < best.sheets.len() { layout } else { best })
+}
+
+fn lay_out_with_sizes(head: &Header<'_>, package: &Agenda, sizes: &FontSizes, max_rules_height: Height) -> BallotLayout {
+    let title = format!("{}　表决票", head.frame.subject);
+    let header_height = sizes.plain.height("", 0).saturating_add(measure_letterhead(&head.frame.letterhead.issuer));
+    // Always reserve space for the note that is added to ballots with several sheets.
+    let heights = [
+        LABEL_HEIGHT,
+        header_height,
+        sizes.title.height(&title, 0),
+        SPACING,
+        sizes.plain.height(&instructions(head, 10), 7_000),
+        FRAME_HEIGHT,
+    ];
+    let first_header_height = heights.into_iter().fold(0, Height::saturating_add);
+    let questions: Vec<_> =
+        (1..).zip(&package.items).map(|(number, item)| lay_out_question(number, item, sizes, max_rules_height)).collect();
+    BallotLayout { title, sheets: paginate(&questions, first_header_height, header_height), class: sizes.class }
+}
+
+fn lay_out_question(number: u32, item: &AgendaItem, sizes: &FontSizes, max_rules_height: Height) -> QuestionLayout {
+    let (title, text) = (item.title(), item.text());
+    let (instruction, table_start, rows) = match item {
+        AgendaItem::Matter(_) => matter_table(sizes),
+        AgendaItem::Choice(choice) => offer_table(choice, sizes),
+        AgendaItem::Committee(committee) => match committee.vote {
+            CommitteeVote::Each => per_candidate_table(committee, sizes),
+            CommitteeVote::UpToSeats => multiple_choice_table(committee, sizes),
+        },
+    };
+    // The question number and the "continued" suffix need up to eight characters.
+    let title_height =
+        sizes.question.height(&format!("12345678{title}"), 0).saturating_add(sizes.question_gap).saturating_add(SPACING);
+    let is_rules = matches!(
+        item,
+        AgendaItem::Matter(matter) if matches!(matter.subject, Subject::RulesOfProcedure | Subject::ManagementRules)
+    );
+    let max_height = if is_rules { max_rules_height } else { MAX_TEXT_HEIGHT };
+    let is_long =
+        split_paragraphs(text, &LARGE_FONTS).iter().map(|block| block.height).fold(0, Height::saturating_add) > max_height;
+    let reference = is_long.then(|| format!("全文共 {} 字，见张贴的会议公告的附件和投票网页。", text.chars().count()));
+    let amount = split_paragraphs(&describe_amount(item).unwrap_or_default(), sizes);
+    let text = amount.into_iter().chain(split_paragraphs(reference.as_deref().unwrap_or(text), sizes)).collect();
+    QuestionLayout { title: format!("{number}. {title}").render().0, title_height, text, instruction, table_start, rows }
+}
+
+/// Splits a matter's description into blocks; no block is split across sheets.
+fn split_paragraphs(text: &str, sizes: &FontSizes) -> Vec<Block> {
+    let to_block = |piece: &str| {
+        let height = sizes.text.height(piece, 0);
+        // Keep empty lines.
+        let html = html! { p.text { @if piece.is_empty() { (PreEscaped("&nbsp;")) } @else { (piece) } } };
+        Block { html: html.0, height }
+    };
+    if text.is_empty() { Vec::new() } else { text.split('\n').map(to_block).collect() }
+}
+
+/// A table row with a name; `other_width` is the width of its other cells in micrometres.
+fn name_row(html: Markup, name: &str, other_width: usize, sizes: &FontSizes) -> Block {
+    // The padding on both sides of the name is 4 mm in total.
+    Block { html: html.0, height: sizes.row_height(sizes.plain.height(name, other_width.saturating_add(4_000))) }
+}
+
+/// The height that a table needs in addition to its rows: the space above it, and its border.
+const TABLE_EXTRA_HEIGHT: Height = SPACING + 3;
+/// The width of a checkbox cell in micrometres.
+const CHECKBOX_WIDTH_UM: usize = 22_000;
+/// The width of a table cell that holds a number.
+const NUMBER_WIDTH_UM: usize = 14_000;
+
+/// The parts of an answer table: the instruction, the start of the table, and its rows.
+type AnswerTable = (Block, Block, Vec<Block>);
+
+/// The instruction above a table.
+fn instruction_block(text: &str, sizes: &FontSizes) -> Block {
+    Block { html: html! { p { (text) } }.0, height: sizes.plain.height(text, 0) }
+}
+
+/// The start of a table, with its header row. The table is only as wide as the names require. This keeps each checkbox close to
+/// its name, so that voters do not mark the wrong row.
+fn table_head(heading: &str, answers: &[&str], sizes: &FontSizes) -> Block {
+    let headings = html! { tr { th.no { "序号" } th { (heading) } @for name in answers { th class="box" { (name) } } } };
+    let html = format!("<table class=\"names\">{}", headings.0);
+    Block { html, height: sizes.row_height(sizes.plain.height("", 0)).saturating_add(TABLE_EXTRA_HEIGHT) }
+}
+
+/// The answer table of a matter. It has one row with the instruction and the three answers.
+fn matter_table(sizes: &FontSizes) -> AnswerTable {
+    let html = html! { tr { td { "只选一格" } @for answer in FAVOUR_AGAINST_ABSTAIN { td.one { b { (answer) } " □" } } } };
+    let row = Block { html: html.0, height: sizes.row_height(sizes.plain.height("", 0)) };
+    (Block { html: String::new(), height: 0 }, Block { html: "<table>".into(), height: TABLE_EXTRA_HEIGHT }, vec![row])
+}
+
+/// A table for choosing one of the offers, 都不同意 or 弃权.
+fn offer_table(choice: &ChoiceItem, sizes: &FontSizes) -> AnswerTable {
+    let other_width = CHECKBOX_WIDTH_UM.saturating_add(NUMBER_WIDTH_UM).saturating_add(4_000);
+    let answers = choice.answers();
+    let rows = answers.iter().enumerate().map(|(position, answer)| {
+        let summary = choice.offers.get(position).map(|offer| summarize_offer(choice, offer)).filter(|text| !text.is_empty());
+        let html = html! {
+            tr {
+                td { (position.saturating_add(1)) }
+                td { b { (answer) } @if let Some(summary) = &summary { p.text { (summary) } } }
+                td class="box" { "□" }
+            }
+        };
+        let summary_height = summary.map_or(0, |summary| sizes.text.height(&summary, other_width));
+        Block { html: html.0, height: sizes.row_height(sizes.plain.height(answer, other_width).saturating_add(summary_height)) }
+    });
+    let instruction = instruction_block("只选一格，多选无效。各方案的全部内容见会议公告所附的《方案对比表》。", sizes);
+    (instruction, table_head("方案", &["选"], sizes), rows.collect())
+}
+
+/// A table for voting on each candidate separately: 同意, 反对, 弃权.
+fn per_candidate_table(committee: &CommitteeItem, sizes: &FontSizes) -> AnswerTable {
+    let other_width = CHECKBOX_WIDTH_UM.saturating_mul(FAVOUR_AGAINST_ABSTAIN.len()).saturating_add(NUMBER_WIDTH_UM);
+    let labels = committee.labels();
+    let rows = (1..).zip(&labels).map(|(number, label): (u32, _)| {
+        let html = html! { tr { td { (number) } td { (label) } @for _ in FAVOUR_AGAINST_ABSTAIN { td class="box" { "□" } } } };
+        name_row(html, label, other_width, sizes)
+    });
+    (instruction_block("每人只选一格。", sizes), table_head("候选人", &FAVOUR_AGAINST_ABSTAIN, sizes), rows.collect())
+}
+
+/// A table for choosing among the candidates, with the blank vote at the end.
+fn multiple_choice_table(committee: &CommitteeItem, sizes: &FontSizes) -> AnswerTable {
+    let max = usize::from(committee.seats).min(committee.candidates.len());
+    let line = |number: &str, label: &str| {
+        let html = html! { tr { td { (number) } td { (label) } td class="box" { "□" } } };
+        name_row(html, label, CHECKBOX_WIDTH_UM.saturating_add(NUMBER_WIDTH_UM), sizes)
+    };
+    let labels = committee.labels();
+    let mut rows: Vec<Block> = (1..).zip(&labels).map(|(number, label): (u32, _)| line(&number.to_string(), label)).collect();
+    rows.push(line("", "一个也不选（空白票）"));
+    (instruction_block(&format!("最多选 {max} 人。多选了，这一项无效。"), sizes), table_head("候选人", &["选"], sizes), rows)
+}
+
+#[cfg(test)]
+mod tests {
+    use yepiao_crypto::hash::Digest;
+    use yepiao_election::package::{Candidate, Item, MatterItem, Package, Scope};
+    use yepiao_election::roll::UnitAddress;
+
+    use super::*;
+    use crate::render::print::offers::tests::build_choice;
+    use crate::render::print::snapshot;
+
+    fn candidate(name: &str, building: &str) -> Candidate {
+        Candidate {
+            name: name.into(),
+            building: building.into(),
+            age_band: "60-69".into(),
+            political_status: None,
+            occupation: None,
+            resume: "1985 年起任教。".into(),
+            plans: "公开每一笔维修资金。".into(),
+            photo: None,
+        }
+    }
+
+    fn package(vote: CommitteeVote) -> Agenda {
+        let names = [
+            ("丁一", "1栋"),
+            ("王小明", "2栋"),
+            ("张伟", "3栋"),
+            ("张伟", "5栋"),
+            ("欧阳春", "2栋"),
+            ("赵丽", "6栋"),
+            ("钱进", "7栋"),
+        ];
+        let matter = |title: &str, text: &str| {
+            Item::Matter(MatterItem { subject: Subject::PropertyCompany, title: title.into(), text: text.into() })
+        };
+        Agenda::from(Package {
+            version: 1,
+            community: "湖光示范小区".into(),
+            title: "第一次业主大会".into(),
+            text: String::new(),
+            items: vec![
+                Item::Committee(CommitteeItem {
+                    title: "选举业主委员会委员".into(),
+                    text: String::new(),
+                    scope: Scope::Whole,
+                    seats: 5,
+                    alternates: 2,
+                    vote,
+                    candidates: names.map(|(name, building)| candidate(name, building)).to_vec(),
+                }),
+                matter("是否选聘<绿园>物业", "合同三年。"),
+                matter("是否续筹维修资金", ""),
+            ],
+            rules: Digest::of(b"rules"),
+            roll: Digest::of(b"roll"),
+        })
+    }
+
+    fn render(vote: CommitteeVote) -> String {
+        render_package(&package(vote))
+    }
+
+    fn render_package(package: &Agenda) -> String {
+        let frame = &Frame::example("", "").with_subject("湖光示范小区　第一次业主大会");
+        let head = Header { frame, title: "第一次业主大会".into(), until: "3月27日24:00".into(), copies: String::new() };
+        let paper = |serial: &str, number| IssuedPaper {
+            number,
+            unit: UnitAddress { building: "3".into(), stair: "2".into(), room: "501".into() },
+            name: "王**".into(),
+            area: 8_956,
+            serial: serial.into(),
+        };
+        html(&head, package, &[paper("K7P4-92XD", 1), paper("AAAA-BBBB", 2)]).unwrap()
+    }
+
+    #[test]
+    fn a_paper_asks_everything_and_only_its_label_says_whose_it_is() {
+        let page = render(CommitteeVote::UpToSeats);
+        assert_eq!((page.matches("<section").count(), page.matches("<svg").count()), (2, 2));
+        let (_, first) = page.split_once("K7P4-92XD").unwrap();
+        let (_, ballot) = first.split_once("class=\"mark\"").unwrap();
+        let (ballot, _) = ballot.split_once("</section>").unwrap();
+        for hidden in ["K7P4", "王**", "501", "svg"] {
+            assert!(!ballot.contains(hidden), "{hidden}: {ballot}");
+        }
+        assert!(ballot.contains("89.56 平方米") && ballot.contains("最多选 5 人") && ballot.contains("计票人可能认出"));
+        assert!(ballot.contains("<td>3</td><td>张伟（3栋）</td>") && ballot.contains("<td>4</td><td>张伟（5栋）</td>"));
+        // Seven candidates, the blank vote, and three answers for each of two matters.
+        assert_eq!(ballot.matches('□').count(), 7 + 1 + 2 * 3);
+        assert!(ballot.contains("是否选聘&lt;绿园&gt;物业") && ballot.contains("合同三年。") && !page.contains("<绿园>"));
+    }
+
+    #[test]
+    fn each_candidate_has_three_answers_where_the_rules_say_so() {
+        let page = render(CommitteeVote::Each);
+        assert_eq!(page.matches('□').count(), 2 * (7 + 2) * 3);
+        assert!(page.contains("<td>2</td><td>王小明</td>") && !page.contains("空白票"));
+    }
+
+    /// The content of every sheet of all ballots, without the labels.
+    fn ballots(page: &str) -> Vec<&str> {
+        page.split("class=\"mark\">").skip(1).map(|rest| rest.split_once("</section>").unwrap().0).collect()
+    }
+
+    #[test]
+    fn every_sheet_says_which_it_is_and_nothing_says_whose() {
+        let single_page = render(CommitteeVote::UpToSeats);
+        assert!(ballots(&single_page).iter().all(|ballot| ballot.contains("<small>第一次业主大会　第 1 页，共 1 页</small>")));
+        assert!(!single_page.contains("一起装进信封"));
+        let mut package = package(CommitteeVote::UpToSeats);
+        for number in 0..12 {
+            let text = format!("第一段。\n{}", "关于事项的说明文字。".repeat(20));
+            package.items.push(
+                Item::Matter(MatterItem { subject: Subject::PropertyCompany, title: format!("其他事项{number}"), text }).into(),
+            );
+        }
+        let page = render_package(&package);
+        let sheets = ballots(&page);
+        let total = sheets.len() / 2;
+        assert!(total > 2 && sheets.len() == 2 * total, "{}", sheets.len());
+        for (index, sheet) in sheets.iter().enumerate() {
+            let mark = format!("<small>第一次业主大会　第 {} 页，共 {total} 页</small>", index % total + 1);
+            assert!(sheet.contains(&mark), "{sheet}");
+            assert!(sheet.contains("89.56 平方米"), "papers are weighed sheet by sheet");
+            // The sheet is the same for every voter.
+            assert_eq!(*sheet, sheets[index % total]);
+            for hidden in ["K7P4", "AAAA", "王**", "501", "svg"] {
+                assert!(!sheet.contains(hidden), "{hidden}: {sheet}");
+            }
+        }
+        assert_eq!(page.matches(&format!("这张票共 {total} 页，请一起装进信封。")).count(), 2);
+        assert_eq!(page.matches("<svg").count(), 2, "one label each");
+        assert_eq!(page.matches("□").count(), 2 * (7 + 1 + 14 * 3));
+    }
+
+    #[test]
+    fn two_offers_and_nine_fit_one_sheet() {
+        for (count, name) in [(2, "ballots_two_offers.html"), (9, "ballots_nine_offers.html")] {
+            let agenda = Agenda { items: vec![AgendaItem::Choice(build_choice(count))], ..package(CommitteeVote::Each) };
+            let page = render_package(&agenda);
+            snapshot::assert_snapshot(name, &page);
+            assert_eq!((ballots(&page).len(), page.matches('□').count()), (2, 2 * (count + 2)), "a sheet for each voter");
+            assert!(page.contains("物业费：1.10 元/㎡·月；期限：三年") && !page.contains("<绿园>"));
+        }
+    }
+
+    #[test]
+    fn a_long_text_is_referred_to() {
+        let render_with = |text: String| {
+            let mut package = package(CommitteeVote::UpToSeats);
+            let Some(AgendaItem::Matter(matter)) = package.items.get_mut(1) else { panic!() };
+            matter.text = text;
+            render_package(&package)
+        };
+        let page = render_with("条".repeat(900));
+        assert!(page.contains("全文共 900 字，见张贴的会议公告") && !page.contains("条条"));
+        assert_eq!(ballots(&page).len(), 2, "a sheet for each voter");
+        let page = render_with(format!("一\n\n{}", "条".repeat(200)));
+        assert!(page.contains("条条") && page.contains("<p class=\"text\">&nbsp;</p>"));
+    }
+
+    #[test]
+    fn short_rules_are_referred_to_only_if_that_saves_a_sheet() {
+        let matter = |subject, text: &str| {
+            AgendaItem::from(Item::Matter(MatterItem { subject, title: "是否通过".into(), text: text.into() }))
+        };
+        let rules = || matter(Subject::RulesOfProcedure, &["遛狗要牵绳。"; 8].join("\n"));
+        let mut agenda = package(CommitteeVote::UpToSeats);
+        agenda.items.extend([rules(), matter(Subject::OtherMajor, "")]);
+        let page = render_package(&agenda);
+        assert_eq!(ballots(&page).len(), 2, "a sheet for each voter");
+        assert!(page.contains("全文共") && !page.contains("遛狗") && page.contains("合同三年。"));
+        agenda.items = vec![rules()];
+        assert!(render_package(&agenda).contains("遛狗"));
+    }
+
+    #[test]
+    fn a_ballot_takes_as_few_sheets_as_it_can() {
+        let matter = |title: &str, text: &str| {
+            AgendaItem::from(Item::Matter(MatterItem {
+                subject: Subject::PropertyCompany,
+                title: title.into(),
+                text: text.into(),
+            }))
+        };
+        let mut usual = package(CommitteeVote::Each);
+        usual.items.push(matter("是否把中央绿地改为停车位", "占用绿地约600平方米，新增停车位24个。"));
+        let page = render_package(&usual);
+        assert_eq!(ballots(&page).len(), 2, "a sheet for each voter");
+        snapshot::assert_snapshot("ballots.html", &page);
+        let mut long = package(CommitteeVote::UpToSeats);
+        if let Some(AgendaItem::Committee(committee)) = long.items.first_mut() {
+            committee.candidates = (0..54).map(|number| candidate("欧阳小明", &format!("{number}栋"))).collect();
+        }
+        for length in [0, 30, 300, 1_200] {
+            long.items.push(matter(&"题".repeat(30 + length / 10), &"合同全文，\n".repeat(length / 60)));
+            long.items.push(matter("是否续筹维修资金", &"说明文字".repeat(length / 4)));
+        }
+        snapshot::assert_snapshot("ballots_long.html", &render_package(&long));
+    }
+}

@@ -1,0 +1,172 @@
+//! The register of deliveries (送达登记表) and the lists for door-to-door visits (上门名单), each as one HTML file for printing.
+//! Table headers repeat on each page. Both documents use portrait format, because Safari before 18.2 ignores the CSS page size.
+
+use maud::{Markup, html};
+use yepiao_assembly::list::table::label_unit;
+use yepiao_election::package::Part;
+use yepiao_election::rules::Calendar;
+use yepiao_election::weight::SquareMetres;
+use yepiao_flows::voting::doors::register::RegisterRow;
+use yepiao_flows::voting::doors::visits::Outcome;
+use yepiao_flows::voting::doors::{Household, Visit};
+use yepiao_flows::voting::opening::deliveries::{DeliveryMethod, State};
+
+use crate::render::print::frame::{Frame, Sheet};
+use crate::render::print::{Document, PAGE_NUMBER_STYLE};
+
+pub(super) const STYLE: &str = include_str!("styles/doors.css");
+
+fn render_table(headings: &[&str], rows: impl Iterator<Item = Markup>) -> Markup {
+    html! { table { thead { tr { @for heading in headings { th { (heading) } } } } tbody { @for row in rows { tr { (row) } } } } }
+}
+
+/// Formats a time in the local time zone, like `2026-05-03 19:20`.
+fn format_time(calendar: &Calendar, at: i64) -> String {
+    let to_text = |(day, minutes): (_, i64)| format!("{day} {:02}:{:02}", minutes.div_euclid(60), minutes.rem_euclid(60));
+    calendar.end_at(at).map(to_text).unwrap_or_default()
+}
+
+const fn outcome_label(outcome: Outcome) -> &'static str {
+    match outcome {
+        Outcome::InPerson => "交给本人",
+        Outcome::Household => "家人代收",
+        Outcome::Letterbox => "投入信箱",
+        Outcome::NobodyHome => "家中无人",
+        Outcome::Refused => "拒收",
+        Outcome::ComeBack => "约好再来",
+        Outcome::WantsPaper => "要纸质选票",
+        Outcome::WantsHelp => "要人帮忙",
+        Outcome::WantsReminder => "要短信提醒",
+        Outcome::RequestFulfilled => "要求已办好",
+    }
+}
+
+const fn state_label(state: State) -> &'static str {
+    match state {
+        State::HandedOver(DeliveryMethod::InPerson) => outcome_label(Outcome::InPerson),
+        State::HandedOver(DeliveryMethod::Household) => outcome_label(Outcome::Household),
+        State::HandedOver(DeliveryMethod::Letterbox) => outcome_label(Outcome::Letterbox),
+        State::HandedOver(DeliveryMethod::Post) => "邮寄",
+        State::Sent => "短信",
+        State::NotSent | State::Waiting => "无送达记录",
+        State::Void => "通知单作废",
+    }
+}
+
+/// If the slip was not delivered, returns the time from which a posted public notice counts as its delivery.
+fn notice_delivery_time(row: &RegisterRow) -> Option<i64> {
+    row.notice_posted_since.filter(|_| matches!(row.household.summary.state, State::NotSent | State::Waiting))
+}
+
+/// If the voter got a paper ballot but no slip, returns when the ballot was handed over and by whom.
+fn paper_ballot_delivery(row: &RegisterRow) -> Option<&(i64, String)> {
+    row.paper_handover.as_ref().filter(|_| !matches!(row.household.summary.state, State::HandedOver(_) | State::Sent))
+}
+
+fn delivery_method_label(row: &RegisterRow) -> &'static str {
+    // A paper ballot gets the same label as a delivered slip, because the filed register must not reveal who votes on paper.
+    if paper_ballot_delivery(row).is_some() {
+        return state_label(State::HandedOver(DeliveryMethod::InPerson));
+    }
+    if notice_delivery_time(row).is_some() { "公告送达" } else { state_label(row.household.summary.state) }
+}
+
+fn render_remarks(calendar: &Calendar, row: &RegisterRow) -> Markup {
+    let visits = &row.household.visits;
+    let is_notable = |visit: &&Visit| visit.has_conflict || matches!(visit.outcome, Outcome::NobodyHome | Outcome::Refused);
+    let describe_visit = |visit: &Visit| {
+        let (at, visitor) = (format_time(calendar, visit.row.visited_at), &visit.visitor);
+        format!("{at} {visitor}：{}{}", outcome_label(visit.outcome), if visit.has_conflict { "（待核对）" } else { "" })
+    };
+    let notes = [
+        (row.household.summary.state == State::NotSent, "短信没有送到"),
+        (visits.iter().any(|visit| visit.row.has_photo), "有照片"),
+        (row.lacks_photo, "缺送达照片"),
+    ];
+    let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note.to_owned());
+    html! { @for remark in visits.iter().filter(is_notable).map(describe_visit).chain(notes) { div { (remark) } } }
+}
+
+fn render_register_row(calendar: &Calendar, row: &RegisterRow) -> Markup {
+    let RegisterRow { household: door, recipient, .. } = row;
+    let voter = &door.summary;
+    let paper = paper_ballot_delivery(row);
+    let is_in_person = paper.is_some() || voter.state == State::HandedOver(DeliveryMethod::InPerson);
+    let delivered_at = voter
+        .delivery()
+        .map(|record| record.row.handed_at)
+        .or(paper.map(|(delivered_at, _)| *delivered_at))
+        .or(notice_delivery_time(row));
+    let name = recipient.name.as_deref().or(is_in_person.then_some(voter.name.as_str()));
+    let relation = recipient.relation.as_deref().or(is_in_person.then_some("本人"));
+    html! {
+        td.keep { (voter.number) }
+        td { (label_unit(&voter.unit)) }
+        td { (voter.name) }
+        td.keep { (SquareMetres(voter.area.unsigned_abs())) }
+        td { "1" }
+        td.keep { (door.serial.as_deref().or(door.slip.as_ref().map(|_| "补发")).unwrap_or_default()) }
+        td.keep { (delivery_method_label(row)) @if let Some(at) = delivered_at { br; (format_time(calendar, at)) } }
+        td { (door.deliverer.as_deref().or(paper.map(|(_, by)| by.as_str())).unwrap_or_default()) }
+        td { (name.unwrap_or_default()) @if let Some(relation) = relation { br; (relation) } }
+        td {
+            @if let Some(path) = &recipient.signature {
+                svg viewBox="0 0 600 300" role="img" aria-label="签名" { path d=(path) {} }
+            } @else if recipient.signed_stub {
+                "见存根"
+            }
+        }
+        td { (render_remarks(calendar, row)) }
+    }
+}
+
+/// Renders the register of deliveries as of `now`.
+pub fn render_register(frame: &Frame, now: i64, rows: &[RegisterRow]) -> Document {
+    const HEADINGS: [&str; 11] =
+        ["序号", "房号", "业主", "面积㎡", "票权", "通知单编号", "送达方式、时间", "送达人", "签收人、关系", "签名", "备注"];
+    let mut methods: Vec<&str> = rows.iter().map(delivery_method_label).collect();
+    methods.sort_unstable();
+    let totals = methods.chunk_by(PartialEq::eq).filter_map(|group| Some(format!("{} {} 户", group.first()?, group.len())));
+    let body = html! {
+        p { "截至 " (format_time(&frame.calendar, now)) "，共 " (rows.len()) " 户：" (totals.collect::<Vec<_>>().join("，")) "。" }
+        (render_table(&HEADINGS, rows.iter().map(|line| render_register_row(&frame.calendar, line))))
+    };
+    let signers = ["制表人", "核对人"].map(str::to_owned);
+    let sheet = Sheet { class: "doors register", title: "表决票送达登记表", body, signers: &signers, ..Sheet::default() };
+    Document::new(&frame.letterhead, sheet.title, &[PAGE_NUMBER_STYLE, STYLE], frame.render(&sheet))
+}
+
+fn render_list_row(calendar: &Calendar, household: &Household) -> Markup {
+    html! {
+        td { (household.summary.unit.room) }
+        td { (household.summary.name) }
+        td {
+            (state_label(household.summary.state))
+            @if let Some(last) = household.visits.last().filter(|visit| visit.row.slip_id.is_none()) {
+                "，" (outcome_label(last.outcome)) br; (format_time(calendar, last.row.come_back_at.unwrap_or(last.row.visited_at)))
+            }
+        }
+        td { "□本人 □家人 □信箱 □无人" br; "□拒收 □要纸质选票 □要帮忙" }
+        td {}
+        td {}
+    }
+}
+
+/// Renders one list per stair, to be filled in by hand. Each list starts on a new page.
+pub fn render_visit_lists(frame: &Frame, households: &[Household]) -> Document {
+    const HEADINGS: [&str; 6] = ["房号", "业主", "现在的情况", "这次上门", "日期", "签收人、关系"];
+    let stair_label = |household: &Household| {
+        let unit = &household.summary.unit;
+        Part { building: unit.building.clone(), stair: Some(unit.stair.clone()) }.label()
+    };
+    let frame = frame.clone().without_seal();
+    let render_sheet = |households: &[Household]| {
+        let body = html! {
+            p { b { (households.first().map(stair_label).unwrap_or_default()) } "　共 " (households.len()) " 户　送达人：＿＿＿＿＿＿" }
+            (render_table(&HEADINGS, households.iter().map(|household| render_list_row(&frame.calendar, household))))
+        };
+        frame.render(&Sheet { class: "doors round", title: "上门名单", body, ..Sheet::default() })
+    };
+    let pages = html! { @for stair in households.chunk_by(|a, b| stair_label(a) == stair_label(b)) { (render_sheet(stair)) } };
+    Document::new(&frame.letterhead, "上门名单", &[STYLE], pages)
+}

@@ -1,0 +1,211 @@
+//! The frame of every sheet. Its head has the issuer in red, the mark of a demo or a rehearsal, and the title. Its foot has a QR
+//! code or lines to sign on, the issuer and the date with a place for the seal, and the digests.
+
+use maud::{Markup, html};
+use serde::{Deserialize, Serialize};
+use yepiao_assembly::convener::Convener;
+use yepiao_assembly::notice::draft::spoken;
+use yepiao_assembly::relay::Enterer;
+use yepiao_election::rules::Calendar;
+use yepiao_flows::accounts::communities;
+use yepiao_flows::accounts::rehearsal::TITLE_PREFIX as REHEARSAL_MARK;
+use yepiao_flows::voting::polls::Poll;
+use yepiao_flows::{Context, Error};
+use yepiao_store::Millis;
+use yepiao_store::accounts::community::{self, Community};
+
+use crate::render::print::{QrLink, heading};
+use crate::state::service::Service;
+
+pub(super) const STYLE: &str = include_str!("styles/frame.css");
+
+/// Maximum length, in characters, of an issuer's name that is printed in the large font.
+const LARGE_FONT_MAX_ISSUER_LEN: usize = 17;
+
+/// The top of the frame. Ballots and slips have only this part of it, because they are cut and folded.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub struct Letterhead {
+    /// The issuing body, with its mark 代录.
+    pub(super) issuer: String,
+    /// Says that the sheet is from a demo or a rehearsal. Empty on a real sheet.
+    pub(super) trial_mark: String,
+}
+
+impl Letterhead {
+    pub(super) fn render(&self) -> Markup {
+        html! {
+            div.letterhead {
+                p.issuer.long[self.issuer.chars().count() > LARGE_FONT_MAX_ISSUER_LEN] { (self.issuer) }
+                p.rule { @if !self.trial_mark.is_empty() { b { (self.trial_mark) } } }
+            }
+        }
+    }
+
+    /// Repeats the mark in the margin of each page, since a long table has its head only on the first.
+    pub(super) fn build_margin_style(&self) -> String {
+        match self.trial_mark.as_str() {
+            "" => String::new(),
+            mark => format!("@page{{@bottom-left{{content:'{mark}';font-size:8pt}}}}"),
+        }
+    }
+}
+
+/// How the issuer signs at the foot.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Closing {
+    /// Name and date, with a place for the seal.
+    Seal,
+    /// A text that the staff entered for another body, whose seal they do not have.
+    Copy,
+    /// A form that others fill in: name and the day of printing.
+    Form,
+    /// No foot.
+    Omitted,
+}
+
+/// All that a sheet says around its content.
+#[derive(Clone)]
+pub struct Frame {
+    pub letterhead: Letterhead,
+    /// The line below the title, such as the poll's name. May be empty.
+    pub(super) subject: String,
+    pub(super) date: String,
+    pub(super) closing: Closing,
+    pub(super) qr: Option<QrLink>,
+    /// Only its time zone is set.
+    pub(super) calendar: Calendar,
+}
+
+/// The content of a sheet. It takes as many pages as it needs.
+#[derive(Default)]
+pub(super) struct Sheet<'s> {
+    /// The CSS classes of its content.
+    pub(super) class: &'s str,
+    pub(super) title: &'s str,
+    pub(super) body: Markup,
+    /// The end of the content, which stays on one page with the seal.
+    pub(super) ending: Markup,
+    /// The title of each person who signs by hand.
+    pub(super) signers: &'s [String],
+    /// The small print at the very bottom, such as digests.
+    pub(super) imprint: Vec<String>,
+}
+
+const fn build_calendar(utc_offset_minutes: i32) -> Calendar {
+    Calendar { utc_offset_minutes, years: Vec::new(), holidays: Vec::new(), working_weekends: Vec::new() }
+}
+
+/// A rehearsal has its mark in every name. The letterhead shows it once.
+pub(super) fn strip_rehearsal_mark(text: &str) -> String {
+    text.replace(REHEARSAL_MARK, "")
+}
+
+impl Frame {
+    /// The frame of a sheet that `issuer` stamps, dated `at`.
+    pub(super) fn new(service: &Service, community: &Community, issuer: &str, at: Millis) -> Self {
+        let trial_mark = service.title_for_print(if community.rehearsal_of.is_some() { REHEARSAL_MARK } else { "" });
+        let calendar = build_calendar(communities::utc_offset(&community.time_zone));
+        Self {
+            letterhead: Letterhead { issuer: strip_rehearsal_mark(issuer), trial_mark },
+            subject: String::new(),
+            date: calendar.date_at(at).map(spoken).unwrap_or_default(),
+            closing: Closing::Seal,
+            qr: None,
+            calendar,
+        }
+    }
+
+    /// The frame of a sheet that one of the estate's bodies issues outside a poll.
+    pub fn for_estate(service: &Service, community: &Community, body: Convener, at: Millis) -> Self {
+        Self::new(service, community, &body.signature(&community.name), at)
+    }
+
+    /// The frame of a poll's sheet, from its convener and with today's date.
+    pub fn for_poll(ctx: &mut Context<'_>, service: &Service, poll: &Poll) -> Result<Self, Error> {
+        let community = community::by_id(ctx.conn, &poll.row.community_id)?.ok_or(Error::NotFound)?;
+        let issuer = format!("{}{}", poll.origin.convener.signature(&community.name), Enterer::remark(poll.relayed_by()));
+        let calendar = build_calendar(poll.rules.rules().calendar.value.utc_offset_minutes);
+        let frame = Self { calendar, ..Self::new(service, &community, &issuer, ctx.now) };
+        Ok(frame.with_subject(&heading(&community.name, &poll.title_with_extent())))
+    }
+
+    pub(crate) fn with_subject(self, subject: &str) -> Self {
+        Self { subject: strip_rehearsal_mark(subject), ..self }
+    }
+
+    /// For a form that others fill in and nobody stamps.
+    pub(crate) fn without_seal(self) -> Self {
+        Self { closing: Closing::Form, ..self }
+    }
+
+    pub(super) fn with_qr(self, qr: QrLink) -> Self {
+        Self { qr: Some(qr), ..self }
+    }
+
+    /// Takes issuer and date from a frozen text, as they stand there.
+    pub(super) fn with_signature(mut self, issuer: &str, date: &str) -> Self {
+        issuer.clone_into(&mut self.letterhead.issuer);
+        Self { date: date.to_owned(), ..self }
+    }
+
+    pub(super) fn render(&self, sheet: &Sheet<'_>) -> Markup {
+        let signature_lines = html! {
+            @if !sheet.signers.is_empty() { div.sign { @for signer in sheet.signers { p { (signer) "\n　　年　　月　　日" } } } }
+        };
+        // Two people have room to sign beside the seal, unless a QR code stands there.
+        let signs_beside_seal = self.qr.is_none() && sheet.signers.len() <= 2;
+        html! {
+            section class={ "page " (sheet.class) } {
+                header.head {
+                    (self.letterhead.render())
+                    h1 { (sheet.title) }
+                    @if !self.subject.is_empty() { p.subject { (self.subject) } }
+                }
+                (sheet.body)
+                div.last {
+                    (sheet.ending)
+                    @if !signs_beside_seal { (signature_lines) }
+                    @if let Some(signature) = self.render_signature() {
+                        div.closing {
+                            @if let Some(qr) = &self.qr { (qr.render()) }
+                            @if signs_beside_seal { (signature_lines) }
+                            (signature)
+                        }
+                    }
+                    @if !sheet.imprint.is_empty() { p.imprint { @for text in &sheet.imprint { span { (text) } } } }
+                }
+            }
+        }
+    }
+
+    fn render_signature(&self) -> Option<Markup> {
+        let issuer = self.letterhead.issuer.as_str();
+        let (body, relay_mark) = Enterer::split_remark(issuer).map_or((issuer, None), |(body, mark)| (body, Some(mark)));
+        let (class, after_date, after_mark) = match self.closing {
+            Closing::Seal => ("signed sealed", "", ""),
+            Closing::Copy => ("signed", "", "，以原件为准"),
+            Closing::Form => ("signed", "印制", ""),
+            Closing::Omitted => return None,
+        };
+        Some(html! {
+            p class=(class) {
+                @if self.closing == Closing::Seal { span.seal { "盖章处" } }
+                span { (body) br; (self.date) (after_date) }
+                @if let Some(mark) = relay_mark { small { (mark) (after_mark) } }
+            }
+        })
+    }
+
+    /// A frame whose QR code opens a part of a poll's public page.
+    #[cfg(test)]
+    pub(super) fn example(fragment: &str, caption: &'static str) -> Self {
+        Self {
+            letterhead: Letterhead { issuer: "湖光小区业主大会筹备组".into(), trial_mark: String::new() },
+            subject: "湖光小区首次业主大会".into(),
+            date: "2027年4月20日".into(),
+            closing: Closing::Seal,
+            qr: Some(QrLink { link: format!("https://vote.example.cn/p/o3JHbEwRLoXJh1o3JHbEwR{fragment}"), caption }),
+            calendar: build_calendar(480),
+        }
+    }
+}

@@ -1,0 +1,177 @@
+//! Everything that is printed, as HTML for A4. The templates escape all text. Sheets are in Chinese. They are often photocopied
+//! badly, so they have no large filled areas and never rely on colour alone.
+//!
+//! | module | sheets |
+//! |---|---|
+//! | [`frame`] | the head and foot of every sheet |
+//! | [`notice`] | a notice 公告 |
+//! | [`annexes`] | the annexes of a notice: the roll by building, full texts, candidates |
+//! | [`annex_list`] | 附件目录: the files that were announced with a poll |
+//! | [`offers`] | the offers of a choice, side by side |
+//! | [`poster`] | the result on one page |
+//! | [`notice_data`] | loads the data for a notice, its annexes and the poster |
+//! | [`board`] | an entry of the estate's board, and the poster for the stairs |
+//! | [`slips`] | 投票通知单 |
+//! | [`shares`] | each unit's share of a cost |
+//! | [`ballots`], [`count_sheet`] | paper ballots, and the sheet on which tellers sign their count |
+//! | [`doors`] | lists for door-to-door visits, and the register of deliveries |
+//! | [`minutes`] | the minutes of a meeting of the committee |
+//! | [`hand_over`] | 交接单: what a committee takes over |
+//! | [`lists`] | of a named list: its notice, the form for one home, the table to hand in |
+//! | [`petitions`] | a petition to sign on paper, and its table of signatures |
+//! | [`pictures`] | scans and photos in the printable version of the filing bundle |
+//! | [`report`] | paragraphs and tables: blank forms, and the sheets that are filed |
+//!
+//! All documents except slips have the same margins. Each style is scoped by its own CSS class, so they can share a file.
+
+pub mod annex_list;
+pub mod annexes;
+pub mod ballots;
+pub mod board;
+pub mod count_sheet;
+pub mod doors;
+pub mod frame;
+pub mod hand_over;
+pub mod lists;
+pub mod minutes;
+pub mod notice;
+pub mod notice_data;
+mod offers;
+pub mod petitions;
+pub mod pictures;
+pub mod poster;
+pub mod report;
+pub mod shares;
+pub mod slips;
+#[cfg(test)]
+mod snapshot;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use maud::{DOCTYPE, Markup, PreEscaped, html};
+use ring::digest::{SHA256, digest};
+
+use crate::render::print::frame::Letterhead;
+use crate::render::qr;
+
+const BASE_STYLE: &str = include_str!("styles/base.css");
+const PAGE_NUMBER_STYLE: &str =
+    "@page{@bottom-center{content:'第 ' counter(page) ' 页，共 ' counter(pages) ' 页';font-size:8pt}}";
+/// Number of hex digits in a printed digest. With only 16, the author of a text could find a collision.
+const DIGEST_DIGITS: usize = 32;
+
+/// The only script in printable pages. It makes the print button visible, so the button is hidden if scripts cannot run.
+const PRINT_SCRIPT: &str = "var button=document.getElementById('print');button.hidden=false;button.onclick=function(){print()}";
+
+/// The closing tags of a file.
+pub const FILE_END: &str = "</body></html>";
+
+/// Sheets that are printed together.
+pub struct Document {
+    title: String,
+    style: String,
+    /// The HTML of the pages.
+    pub body: Markup,
+}
+
+impl Document {
+    fn new(letterhead: &Letterhead, title: &str, styles: &[&str], body: Markup) -> Self {
+        Self { title: title.to_owned(), style: join_styles(letterhead, styles), body }
+    }
+
+    /// Renders the complete HTML file.
+    pub fn to_html(&self) -> String {
+        [&render_file_start(&self.title, &self.style), &self.body.0, FILE_END].concat()
+    }
+
+    /// Returns the HTML file with a working print button, and its content security policy. The policy allows only the file's
+    /// style, the button's script, and pictures from this service.
+    pub fn to_html_with_policy(&self) -> (String, String) {
+        let [style, script] = [self.style.as_str(), PRINT_SCRIPT].map(|text| STANDARD.encode(digest(&SHA256, text.as_bytes())));
+        let policy = format!(
+            "default-src 'none'; style-src 'sha256-{style}'; script-src 'sha256-{script}'; img-src 'self'; \
+             frame-ancestors 'none'; base-uri 'none'; form-action 'none'"
+        );
+        let start = render_file_start(&self.title, &self.style);
+        (format!("{start}{}<script>{PRINT_SCRIPT}</script>{FILE_END}", self.body.0), policy)
+    }
+}
+
+fn join_styles(letterhead: &Letterhead, styles: &[&str]) -> String {
+    [BASE_STYLE, frame::STYLE, &styles.concat(), &letterhead.build_margin_style()].concat()
+}
+
+/// Renders the start of an HTML file, up to `<body>`. The body is left out because it may be too large to hold in memory.
+fn render_file_start(title: &str, style: &str) -> String {
+    let head = html! {
+        head {
+            meta charset="utf-8";
+            meta name="viewport" content="width=device-width,initial-scale=1";
+            title { (title) }
+            style { (PreEscaped(style)) }
+        }
+    };
+    [DOCTYPE.0, "<html lang=\"zh-CN\">", &head.0, "<body>"].concat()
+}
+
+/// The start of an HTML file with all styles, so that it can contain the body of any [`Document`].
+pub fn combined_file_start(letterhead: &Letterhead, title: &str) -> String {
+    let ballot_style = ballots::style();
+    let styles = [PAGE_NUMBER_STYLE, report::STYLE, doors::STYLE, notice::STYLE, annexes::STYLE, pictures::STYLE, &ballot_style];
+    render_file_start(title, &join_styles(letterhead, &styles))
+}
+
+/// Joins the community's name and the poll's title, unless the title already contains that name.
+fn heading(community: &str, title: &str) -> String {
+    if title.contains(community) { title.to_owned() } else { format!("{community}　{title}") }
+}
+
+/// A QR code; `None` if the text is too long.
+fn render_qr(text: &str) -> Option<Markup> {
+    qr::svg(text).map(|svg| PreEscaped(svg.as_str().to_owned()))
+}
+
+/// A QR code with a caption.
+#[derive(Clone)]
+pub struct QrLink {
+    /// The URL in the QR code.
+    pub link: String,
+    /// A text that tells the reader what they can do at `link`.
+    pub caption: &'static str,
+}
+
+impl QrLink {
+    fn render(&self) -> Markup {
+        html! { @if let Some(code) = render_qr(&self.link) { div.scan { (code) p { (self.caption) } } } }
+    }
+}
+
+/// Returns the first digits of a digest in groups of eight, so that people can compare them easily.
+fn shorten_digest(digest: &str) -> String {
+    let digits: Vec<char> = digest.chars().take(DIGEST_DIGITS).collect();
+    digits.chunks(8).map(String::from_iter).collect::<Vec<_>>().join(" ")
+}
+
+/// Formats a list number: Chinese numerals up to ten (`一、`), then digits (`11、`).
+fn format_ordinal(number: usize) -> String {
+    let numeral = number.checked_sub(1).and_then(|index| "一二三四五六七八九十".chars().nth(index));
+    numeral.map_or_else(|| format!("{number}、"), |numeral| format!("{numeral}、"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_title_stays_text_and_the_policy_names_the_style_alone() {
+        let document = Document::new(&Letterhead::default(), "</title><b>", &[PAGE_NUMBER_STYLE], html! {});
+        assert!(document.to_html().contains("<title>&lt;/title&gt;&lt;b&gt;</title>"));
+        let (_, policy) = document.to_html_with_policy();
+        assert!(policy.starts_with("default-src 'none'; style-src 'sha256-") && !policy.contains("unsafe"), "{policy}");
+    }
+
+    #[test]
+    fn half_of_a_digest_is_printed() {
+        assert_eq!(shorten_digest(&"0123456789abcdef".repeat(4)), "01234567 89abcdef 01234567 89abcdef");
+    }
+}

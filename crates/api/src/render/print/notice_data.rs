@@ -1,0 +1,163 @@
+//! Collects the data for printing a notice or a result poster, and chooses the target of its QR code.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use maud::{Markup, html};
+use yepiao_assembly::notice::{Kind, Part};
+use yepiao_flows::voting::nominations;
+use yepiao_flows::voting::notices::{self, Annex, Audience, Notice};
+use yepiao_flows::voting::polls::{self, Poll};
+use yepiao_flows::voting::shares::ShareTable;
+use yepiao_flows::{Context, Error, Fault};
+
+use crate::render::print::annexes::{self, PhotoUrls};
+use crate::render::print::board::describe_fingerprint;
+use crate::render::print::frame::Frame;
+use crate::render::print::notice::{NoticePage, part_text};
+use crate::render::print::offers::render_comparisons;
+use crate::render::print::poster::Poster;
+use crate::render::print::{Document, QrLink, annex_list, ballots, heading, shares};
+use crate::state::service::Service;
+
+/// Returns the QR code's link and caption. The link opens the part of the public page where owners can respond to the notice.
+fn qr_target(page: &str, kind: Kind) -> QrLink {
+    let (fragment, caption) = match kind {
+        Kind::Roll => ("#/roll", "扫码查自己家\n登记、提异议"),
+        Kind::DraftRules => ("#/items", "扫码看草案全文"),
+        Kind::CallForCandidates => ("#/nominate", "扫码报名"),
+        Kind::Candidates => ("#/candidates", "扫码看简历\n提异议"),
+        Kind::Meeting => ("", "扫码看全文\n提异议"),
+        Kind::Result => ("#/result", "扫码看结果\n提异议"),
+        _ => ("", "扫码看本次表决\n的进展和公告"),
+    };
+    QrLink { link: format!("{page}{fragment}"), caption }
+}
+
+fn public_page_url(service: &Service, poll: &Poll) -> String {
+    format!("{}/p/{}", service.web_origin(), poll.row.id)
+}
+
+/// Loads the candidates' photos. Copies for the filing office embed the images, because they are read offline.
+fn load_photos(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<PhotoUrls, Error> {
+    let mut photos = PhotoUrls::new();
+    if polls::hides_candidate_details(ctx, poll)? {
+        return Ok(photos);
+    }
+    for digest in poll.election().into_iter().flat_map(|election| &election.candidates).filter_map(|candidate| candidate.photo) {
+        let (id, digest) = (&poll.row.id, digest.to_string());
+        let source = if reader == Audience::Office {
+            match nominations::published_photo(ctx, id, &digest) {
+                Err(Error::NotFound) => continue,
+                photo => format!("data:image/jpeg;base64,{}", STANDARD.encode(photo?.as_slice())),
+            }
+        } else {
+            format!("/api/v1/public/polls/{id}/candidates/photos/{digest}")
+        };
+        photos.insert(digest, source);
+    }
+    Ok(photos)
+}
+
+/// Renders a notice for printing, with the annexes that `reader` may see. No annexes if `reader` is `None`.
+pub fn render_notice(
+    ctx: &mut Context<'_>,
+    service: &Service,
+    poll: &Poll,
+    notice: &Notice,
+    reader: Option<Audience>,
+) -> Result<Document, Error> {
+    let (origin, digest, page) = (service.web_origin(), notice.row.digest.as_deref(), public_page_url(service, poll));
+    let public_link = poll.row.public_since.map(|_| page.as_str());
+    let qr_link = match (public_link, digest) {
+        // The poll has no public page until the roll is published. Link to the notice instead; it will link to that page later.
+        (None, Some(digest)) => {
+            QrLink { link: format!("{origin}/api/v1/public/notices/{digest}/print"), caption: "扫码看公告原文" }
+        }
+        _ => qr_target(&page, notice.text.kind),
+    };
+    let (frame, text) = (Frame::for_poll(ctx, service, poll)?.with_qr(qr_link), notice.to_marked_text(ctx)?);
+    // The annexes are signed like their notice, because each hangs on the board by itself.
+    let frame = frame.with_signature(part_text(&text, Part::Signature), part_text(&text, Part::Date));
+    let annexes =
+        reader.map(|reader| render_annexes(ctx, service, poll, notice, reader, &frame)).transpose()?.unwrap_or_default();
+    let notice_page = NoticePage {
+        text: &text,
+        title: part_text(&text, Part::Title).to_owned(),
+        digest,
+        corrected_by: &notice.corrected_by,
+        fingerprint: &describe_fingerprint(ctx, &poll.row.community_id)?,
+        check_link: None,
+        frame: &frame,
+        origin,
+        public_page: public_link,
+    };
+    Ok(notice_page.to_document(&annexes))
+}
+
+fn render_annexes(
+    ctx: &mut Context<'_>,
+    service: &Service,
+    poll: &Poll,
+    notice: &Notice,
+    reader: Audience,
+    frame: &Frame,
+) -> Result<Markup, Error> {
+    let package = polls::package(ctx, poll)?;
+    let frame = &frame.clone().with_subject(&heading(&package.community, &poll.title_with_extent()));
+    let (listed, mut pages) = (notices::list_annexes(ctx, poll, notice, reader)?, Vec::new());
+    // The notice still names its annex, so an owner would look for it.
+    if listed.is_empty() && reader == Audience::Public && matches!(notice.text.kind, Kind::Roll | Kind::Candidates) {
+        let text = "附件里有个人信息。公示的时间过了，或者已经公布了新的版本，网上就不再显示。要查看的，请联系公告上写的受理人。";
+        return Ok(annexes::render_texts(frame, "附件", &[("附件已经不在网上".to_owned(), text.to_owned())]));
+    }
+    for annex in listed {
+        pages.push(match annex {
+            Annex::Roll(voters, digest) => annexes::render_roll(frame, &voters, digest, &poll.extent),
+            Annex::Shares(table) => shares::render_shares(frame, &table),
+            Annex::Drafts(texts) => annexes::render_texts(frame, "草案全文", &texts),
+            Annex::Items(texts) => {
+                html! { (render_comparisons(frame, &poll.items)) (annexes::render_texts(frame, "表决事项全文", &texts)) }
+            }
+            Annex::Files => annex_list::render(frame, poll, service.web_origin()),
+            Annex::Candidates(digest) => {
+                let Some(election) = poll.election() else { continue };
+                annexes::render_candidates(frame, election, &load_photos(ctx, poll, reader)?, digest)
+            }
+            Annex::SampleBallot => {
+                let sample_ballot = ballots::render_sample_ballot(&ballots::Header::new(frame, poll), &package);
+                sample_ballot.ok_or(Fault::Impossible("a serial too long for a code"))?.body
+            }
+            Annex::Result(result) => {
+                let photos = &load_photos(ctx, poll, reader)?;
+                let remark = "提异议的期限和方式见《表决结果公示》。";
+                Poster { frame, result: &result, election: poll.election(), photos, remark }.render()
+            }
+        });
+    }
+    Ok(html! { @for page in &pages { (page) } })
+}
+
+/// Renders a table of shares by itself.
+pub fn render_share_sheet(ctx: &mut Context<'_>, service: &Service, poll: &Poll, table: &ShareTable) -> Result<Document, Error> {
+    let qr = QrLink { link: public_page_url(service, poll), caption: "扫码看本次表决" };
+    Ok(shares::build_document(&Frame::for_poll(ctx, service, poll)?.with_qr(qr), table))
+}
+
+/// Renders the result poster of a counted poll, with today's date.
+pub fn render_poster(ctx: &mut Context<'_>, service: &Service, poll: &Poll) -> Result<Document, Error> {
+    let result = notices::read_result(ctx, poll)?;
+    let calendar = &poll.rules.rules().calendar.value;
+    let remark = match polls::objection_deadline(poll).and_then(|until| calendar.end_in_words(until).ok()) {
+        _ if poll.course.result().is_none() => "结果还没有公布，这一张不能张贴。".to_owned(),
+        Some([until, _]) => format!("对结果有异议的，请在 {until} 前扫码提出，或者向{}书面提出。", poll.origin.convener.name()),
+        None => String::new(),
+    };
+    let poster = Poster {
+        frame: &Frame::for_poll(ctx, service, poll)?.with_qr(qr_target(&public_page_url(service, poll), Kind::Result)),
+        result: &result,
+        election: poll.election(),
+        photos: &load_photos(ctx, poll, Audience::Staff)?,
+        remark: &remark,
+    };
+    Ok(poster.to_document())
+}

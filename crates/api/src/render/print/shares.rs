@@ -1,0 +1,97 @@
+//! The table of shares (分摊表), on paper and as a spreadsheet. It names flats and no owners, because it hangs on the notice board.
+
+use maud::{Markup, html};
+use rust_xlsxwriter::XlsxError;
+use yepiao_assembly::fund::{Cost, Yuan};
+use yepiao_assembly::list::table::label_unit;
+use yepiao_election::language::Language;
+use yepiao_election::weight::SquareMetres;
+use yepiao_flows::voting::shares::{ShareTable, UnitShares, VoterShare};
+
+use crate::render::print::annexes::{self, ROWS_PER_TABLE, unit_use_label};
+use crate::render::print::frame::{Frame, Sheet};
+use crate::render::print::{Document, PAGE_NUMBER_STYLE};
+use crate::render::workbook::{Cell, build_table_xlsx};
+
+/// Rows that give way to the sentences above the tables, which are longer than those of the roll.
+const INTRODUCTION_ROWS: usize = 4;
+
+const fn title(table: &ShareTable) -> &'static str {
+    if table.is_final_sum { "各户结算分摊表" } else { "各户预计分摊表" }
+}
+
+fn cost_label(cost: &Cost) -> String {
+    format!("第 {} 项　{}", cost.item.saturating_add(1), cost.name)
+}
+
+/// Renders the pages of each cost in turn.
+pub(crate) fn render_shares(frame: &Frame, table: &ShareTable) -> Markup {
+    let pages = table.units.chunks(ROWS_PER_TABLE.saturating_sub(INTRODUCTION_ROWS).saturating_mul(2));
+    let (count, sum_name) = (pages.len(), if table.is_final_sum { "结算金额" } else { "金额" });
+    let render_page = |column: usize, cost: &Cost, number: usize, page: &[UnitShares]| {
+        let body = html! {
+            p { b { (cost_label(cost)) } }
+            p {
+                (sum_name) " " (Yuan(cost.amount)) " 元，由 " (table.units.len()) " 套房屋（含车位）按面积分摊，合计 "
+                (SquareMetres(table.area)) " ㎡。"
+                @if count > 1 { "本表分 " (count) " 张，这是第 " (number) " 张。" }
+            }
+            p { "这是按名册算的估算，实际扣款以维修资金管理部门的账目为准。" }
+            div.homes { @for units in page.chunks(page.len().div_ceil(2).max(1)) { (render_units(units, column)) } }
+        };
+        frame.render(&Sheet { class: "annex tables", title: title(table), body, ..Sheet::default() })
+    };
+    html! {
+        @for (column, cost) in table.costs.iter().enumerate() {
+            @for (number, page) in (1_usize..).zip(pages.clone()) { (render_page(column, cost, number, page)) }
+        }
+    }
+}
+
+fn render_units(units: &[UnitShares], column: usize) -> Markup {
+    html! {
+        table {
+            thead { tr { th { "房号" } th { "分摊（元）" } th { "面积㎡" } } }
+            tbody {
+                @for unit in units {
+                    tr {
+                        td { (label_unit(&unit.address)) small { (unit_use_label(unit.purpose)) } }
+                        td.n { @if let Some(amount) = unit.amounts.get(column) { (Yuan(*amount)) } }
+                        td.n { (SquareMetres(unit.area)) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+pub(super) fn build_document(frame: &Frame, table: &ShareTable) -> Document {
+    Document::new(&frame.letterhead, title(table), &[PAGE_NUMBER_STYLE, annexes::STYLE], render_shares(frame, table))
+}
+
+/// A row for each unit and a column for each cost. The last row has the sums.
+pub fn build_workbook(table: &ShareTable) -> Result<Vec<u8>, XlsxError> {
+    let cost_headings: Vec<String> = table.costs.iter().map(|cost| format!("{}（元）", cost_label(cost))).collect();
+    let mut headings = vec!["楼栋", "单元", "房号", "用途", "面积㎡"];
+    headings.extend(cost_headings.iter().map(String::as_str));
+    let to_row = |UnitShares { address, purpose, area, amounts }: &UnitShares| -> Vec<Cell> {
+        let texts = [address.building.as_str(), &address.stair, &address.room, unit_use_label(*purpose).trim()].map(Cell::text);
+        texts.into_iter().chain([Cell::Area(*area)]).chain(amounts.iter().copied().map(Cell::Money)).collect()
+    };
+    let mut sums = vec![Cell::text("合计"), Cell::Empty, Cell::Empty, Cell::Empty, Cell::Area(table.area)];
+    sums.extend(table.costs.iter().map(|cost| Cell::Money(cost.amount)));
+    build_table_xlsx(title(table), &headings, table.units.iter().map(to_row).chain([sums]), Language::Chinese, 0)
+}
+
+/// The line on a voter's slip. The slip is no ballot, so the line says nothing about a choice.
+pub fn describe_own_shares(shares: &[VoterShare]) -> Option<String> {
+    let amounts = shares.iter().map(|share| share.amount);
+    let (item, least, most) = (shares.first()?.item, amounts.clone().min()?, amounts.max()?);
+    Some(if shares.iter().any(|share| share.item != item) {
+        "您家各项的预计分摊，见会议公告所附的分摊表。".to_owned()
+    } else if least == most {
+        format!("您家预计分摊 {} 元（估算）。", Yuan(least))
+    } else {
+        format!("您家预计分摊 {} 至 {} 元（估算，各方案不同）。", Yuan(least), Yuan(most))
+    })
+}

@@ -1,0 +1,31 @@
+//! Keeps public annexes in unnamed temporary files. When a whole estate opens the same contract, it is unsealed once, and slow
+//! phones hold no copy of it in memory.
+
+use std::io::Write as _;
+use std::sync::Arc;
+
+use yepiao_flows::voting::annexes;
+use yepiao_flows::{Error, write_error};
+use yepiao_store::base::file::File;
+
+use crate::Result;
+use crate::background::counting::CachedFile;
+use crate::state::service::Service;
+use crate::state::transaction;
+
+/// Returns the content of a public annex.
+pub(crate) fn get_or_unseal(service: &Service, annex: &File) -> Result<Arc<CachedFile>> {
+    let unseal = || -> Result<CachedFile, Error> {
+        let _slot = service.caches().annex_loads.wait();
+        let (_, bytes) = transaction::read(service, |ctx| annexes::open(ctx, &annex.community_id, &annex.digest))?;
+        service.metrics().record_load("annex");
+        write_temp_file(&bytes)
+    };
+    Ok(service.caches().files.get_or_load(&annex.digest, unseal)?)
+}
+
+fn write_temp_file(bytes: &[u8]) -> Result<CachedFile, Error> {
+    let mut file = tempfile::tempfile().map_err(write_error)?;
+    file.write_all(bytes).map_err(write_error)?;
+    CachedFile::new(file).map_err(write_error)
+}

@@ -1,0 +1,157 @@
+//! Voting tokens. They are JWTs like staff tokens, but have a different audience and are valid for ten minutes. A token contains
+//! the verified credential and the session. It can be used only to cast a ballot in one poll.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
+use jsonwebtoken::{Algorithm, Header, Validation};
+use serde::{Deserialize, Serialize};
+use yepiao_election::rules::Identification;
+use yepiao_flows::voting::casting::session::IdentifiedVoter;
+
+use crate::state::token::TokenService;
+
+/// Lifetime of a token in seconds. The voter gets a new token by proving possession of the credential again.
+const LIFETIME_SECS: i64 = 10 * 60;
+const AUDIENCE: &str = "cast";
+
+/// The claims of a token.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CastClaims {
+    aud: String,
+    /// The public credential.
+    pub sub: String,
+    pub poll: String,
+    /// The id of the voting session.
+    pub sid: String,
+    /// The slip with which the session began.
+    pub slip: String,
+    /// The level at which the voter was identified.
+    pub level: Identification,
+    iat: i64,
+    /// Expiry in seconds since 1970.
+    exp: i64,
+}
+
+/// The rules for validating voting tokens.
+pub(crate) fn validation() -> Validation {
+    let mut validation = Validation::new(Algorithm::EdDSA);
+    validation.set_audience(&[AUDIENCE]);
+    validation.set_required_spec_claims(&["aud", "exp", "sub"]);
+    // `verify_cast_token` checks the expiry against the service's own clock.
+    validation.validate_exp = false;
+    validation
+}
+
+/// A public key for checking tokens (RFC 7517, RFC 8037).
+#[derive(Serialize, utoipa::ToSchema)]
+pub struct Jwk {
+    /// Always `OKP`.
+    kty: &'static str,
+    /// Always `Ed25519`.
+    crv: &'static str,
+    /// The key: 32 bytes in base64url.
+    x: String,
+    /// The key's name, as in a token's header.
+    kid: String,
+    /// Always `EdDSA`.
+    alg: &'static str,
+    /// Always `sig`.
+    #[serde(rename = "use")]
+    purpose: &'static str,
+}
+
+impl TokenService {
+    /// Issues a token to an identified voter. Returns it with its expiry in milliseconds, or `None` if signing fails.
+    pub fn issue_cast_token(&self, poll: &str, voter: IdentifiedVoter, now: i64) -> Option<(String, i64)> {
+        let iat = now.div_euclid(1000);
+        let exp = iat.saturating_add(LIFETIME_SECS).min(voter.renew_until.div_euclid(1000));
+        let IdentifiedVoter { session: sid, credential: sub, slip, level, .. } = voter;
+        let claims = CastClaims { aud: AUDIENCE.into(), sub, poll: poll.to_owned(), sid, slip, level, iat, exp };
+        let header = Header { kid: Some(self.current_kid.clone()), ..Header::new(Algorithm::EdDSA) };
+        let token = jsonwebtoken::encode(&header, &claims, &self.signing_key).ok()?;
+        Some((token, exp.saturating_mul(1000)))
+    }
+
+    /// The token's claims, if it is valid for voting in this poll and has not expired.
+    pub(crate) fn verify_cast_token(&self, poll: &str, token: &str, now: i64) -> Option<CastClaims> {
+        if token.len() > 2048 {
+            return None;
+        }
+        let kid = jsonwebtoken::decode_header(token).ok()?.kid?;
+        let claims =
+            jsonwebtoken::decode::<CastClaims>(token, self.verifying_keys.get(&kid)?, &self.voting_validation).ok()?.claims;
+        let is_in_valid_period =
+            claims.exp.saturating_mul(1000) > now && claims.iat.saturating_mul(1000) <= now.saturating_add(60_000);
+        (is_in_valid_period && claims.poll == poll).then_some(claims)
+    }
+
+    /// The public keys for checking tokens.
+    pub fn jwks(&self) -> Vec<Jwk> {
+        let to_jwk = |(kid, key): (&String, &jsonwebtoken::DecodingKey)| {
+            let x = BASE64.encode(key.try_get_as_bytes().ok()?);
+            Some(Jwk { kty: "OKP", crv: "Ed25519", x, kid: kid.clone(), alg: "EdDSA", purpose: "sig" })
+        };
+        self.verifying_keys.iter().filter_map(to_jwk).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use yepiao_flows::base::secrets::Secrets;
+
+    use super::*;
+
+    const NOW: i64 = 1_800_000_000_000;
+
+    fn voter() -> IdentifiedVoter {
+        let text = |text: &str| text.to_owned();
+        let until = NOW + 40 * 60_000;
+        IdentifiedVoter {
+            session: text("s"),
+            credential: text("c"),
+            slip: text("l"),
+            level: Identification::Sms,
+            renew_until: until,
+        }
+    }
+
+    #[test]
+    fn a_voters_token_is_good_for_one_poll_and_ten_minutes() {
+        let tokens = TokenService::new(&Secrets::demo()).unwrap();
+        let (token, expires_at) = tokens.issue_cast_token("p", voter(), NOW).unwrap();
+        assert_eq!(expires_at, NOW + 600_000);
+        let claims = tokens.verify_cast_token("p", &token, NOW).unwrap();
+        assert_eq!((claims.sub.as_str(), claims.sid.as_str(), claims.level), ("c", "s", Identification::Sms));
+        assert!(tokens.verify_cast_token("p", &token, expires_at - 1).is_some());
+        assert!(tokens.verify_cast_token("p", &token, expires_at).is_none(), "too old");
+        assert!(tokens.verify_cast_token("q", &token, NOW).is_none(), "another poll");
+        assert!(tokens.verify(&token, NOW).is_none(), "no token of the staff");
+        let staff = tokens.issue("a", "s", NOW).unwrap();
+        assert!(tokens.verify_cast_token("p", &staff, NOW).is_none(), "no token of a voter");
+        let late = IdentifiedVoter { renew_until: NOW + 60_000, ..voter() };
+        assert_eq!(tokens.issue_cast_token("p", late, NOW).unwrap().1, NOW + 60_000, "not beyond the session");
+    }
+
+    #[test]
+    fn forged_tokens_are_refused() {
+        let tokens = TokenService::new(&Secrets::demo()).unwrap();
+        let (token, _) = tokens.issue_cast_token("p", voter(), NOW).unwrap();
+        let [_, claims, signature] = token.split('.').collect::<Vec<_>>().try_into().unwrap();
+        let header = |json: &str| BASE64.encode(json);
+        let public = BASE64.decode(&tokens.jwks()[0].x).unwrap();
+        let hmac = header(r#"{"alg":"HS256","kid":"demo"}"#);
+        let key = ring::hmac::Key::new(ring::hmac::HMAC_SHA256, &public);
+        let tag = BASE64.encode(ring::hmac::sign(&key, format!("{hmac}.{claims}").as_bytes()));
+        for (name, forged) in [
+            ("algorithm none", format!("{}.{claims}.", header(r#"{"alg":"none","kid":"demo"}"#))),
+            ("HMAC with the public key", format!("{hmac}.{claims}.{tag}")),
+            ("unknown key", format!("{}.{claims}.{signature}", header(r#"{"alg":"EdDSA","kid":"other"}"#))),
+            ("no key", format!("{}.{claims}.{signature}", header(r#"{"alg":"EdDSA"}"#))),
+            ("a key of its own", format!("{}.{claims}.{signature}", header(r#"{"alg":"EdDSA","kid":"demo","jwk":{}}"#))),
+            ("no signature", format!("{}.{claims}.", token.split('.').next().unwrap())),
+        ] {
+            assert!(tokens.verify_cast_token("p", &forged, NOW).is_none(), "{name}");
+        }
+    }
+}

@@ -1,0 +1,199 @@
+//! Rate limits: requests per IP address, password and link attempts per IP address, and requests per account. Also daily limits
+//! on uploads and submissions per IP address.
+
+use std::fmt;
+use std::hash::Hash;
+use std::net::{IpAddr, Ipv6Addr};
+use std::num::NonZeroU32;
+use std::sync::atomic::{AtomicU32, Ordering};
+use std::time::Duration;
+
+use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter};
+use yepiao_election::time::DAY_MS;
+
+/// Daily upload limit for visitors per IP address, in KiB. An office that helps owners can upload a few hundred photos.
+const UPLOAD_KIB_PER_DAY: u32 = 200 * 1024;
+/// An IP address counts as a frequent submitter if it sends more than this many submissions of one kind per day.
+const SUBMISSIONS_PER_DAY: u32 = 10;
+/// So many test messages can be sent at once, and as many more in each hour. Each one costs money.
+const TEST_MESSAGES_PER_HOUR: u32 = 5;
+const DAY: Duration = Duration::from_millis(DAY_MS.unsigned_abs());
+
+/// The kind of request that a visitor submits to the preparatory group.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Submission {
+    /// A claim to own a unit (业主登记).
+    Claim,
+    /// A voter's report that they did not cast the recorded ballot (我没投过).
+    Denial,
+    /// A new petition (联名).
+    Petition,
+    /// Any other objection.
+    Objection,
+    /// An issue (议事厅), or an objection to a named list.
+    Issue,
+}
+
+/// Rate limits per minute. The burst size equals the limit.
+#[derive(Debug, Clone, Copy)]
+pub struct Rates {
+    /// The limit on requests from one IP address.
+    pub address: u32,
+    /// The limit on attempts to use a password or a secret link from one IP address.
+    pub attempts: u32,
+    /// The limit on requests from one account.
+    pub account: u32,
+}
+
+impl Default for Rates {
+    /// The defaults are high enough for an office that shares one IP address, but too low for brute-force guessing.
+    fn default() -> Self {
+        Self { address: 1200, attempts: 30, account: 600 }
+    }
+}
+
+/// A rate limit for each key. It forgets keys that have not been used for a while.
+pub struct KeyedLimiter<K: Hash + Eq + Clone> {
+    limiter: DefaultKeyedRateLimiter<K>,
+    call_count: AtomicU32,
+}
+
+impl<K: Hash + Eq + Clone> KeyedLimiter<K> {
+    pub fn new(per_minute: u32) -> Self {
+        Self::with_quota(Quota::per_minute(to_non_zero(per_minute)))
+    }
+
+    fn with_daily_limit(max: u32) -> Self {
+        let quota = DAY.checked_div(max).and_then(Quota::with_period).unwrap_or(Quota::per_hour(NonZeroU32::MIN));
+        Self::with_quota(quota.allow_burst(to_non_zero(max)))
+    }
+
+    fn with_quota(quota: Quota) -> Self {
+        Self { limiter: RateLimiter::keyed(quota), call_count: AtomicU32::new(0) }
+    }
+
+    pub(crate) fn try_acquire(&self, key: &K) -> bool {
+        self.try_acquire_many(key, 1)
+    }
+
+    fn try_acquire_many(&self, key: &K, count: u32) -> bool {
+        // Regularly drop callers without recent requests, so that the table does not grow.
+        if self.call_count.fetch_add(1, Ordering::Relaxed) % 1024 == 1023 {
+            self.limiter.retain_recent();
+            self.limiter.shrink_to_fit();
+        }
+        matches!(self.limiter.check_key_n(key, to_non_zero(count)), Ok(Ok(())))
+    }
+}
+
+fn to_non_zero(count: u32) -> NonZeroU32 {
+    NonZeroU32::new(count).unwrap_or(NonZeroU32::MIN)
+}
+
+/// All rate limits of a service.
+pub struct Limits {
+    address: KeyedLimiter<IpAddr>,
+    attempts: KeyedLimiter<IpAddr>,
+    account: KeyedLimiter<String>,
+    uploads: KeyedLimiter<IpAddr>,
+    submissions: KeyedLimiter<(IpAddr, Submission)>,
+    test_messages: KeyedLimiter<()>,
+}
+
+impl fmt::Debug for Limits {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Limits")
+    }
+}
+
+impl Limits {
+    pub fn new(rates: Rates) -> Self {
+        Self {
+            address: KeyedLimiter::new(rates.address),
+            attempts: KeyedLimiter::new(rates.attempts),
+            account: KeyedLimiter::new(rates.account),
+            uploads: KeyedLimiter::with_daily_limit(UPLOAD_KIB_PER_DAY),
+            submissions: KeyedLimiter::with_daily_limit(SUBMISSIONS_PER_DAY),
+            test_messages: KeyedLimiter::with_quota(Quota::per_hour(to_non_zero(TEST_MESSAGES_PER_HOUR))),
+        }
+    }
+
+    /// Counts a request from an address. Returns whether it is allowed.
+    pub(crate) fn allow_address(&self, address: IpAddr) -> bool {
+        self.address.try_acquire(&client_network(address))
+    }
+
+    /// Counts an attempt to use a password or a secret link from this IP address. Returns whether it is allowed.
+    pub(crate) fn allow_attempt(&self, address: IpAddr) -> bool {
+        self.attempts.try_acquire(&client_network(address))
+    }
+
+    /// Counts a visitor's upload against the quota. Returns whether the file may be stored.
+    pub(crate) fn allow_upload(&self, address: IpAddr, bytes: usize) -> bool {
+        self.uploads.try_acquire_many(&client_network(address), u32::try_from(bytes.div_ceil(1024)).unwrap_or(u32::MAX))
+    }
+
+    /// Counts a submission. Returns whether the IP address is within the daily limit for this kind.
+    pub(crate) fn allow_submission(&self, address: IpAddr, kind: Submission) -> bool {
+        self.submissions.try_acquire(&(client_network(address), kind))
+    }
+
+    /// Counts a test message of any operator. Returns whether it may be sent.
+    pub fn allow_test_message(&self) -> bool {
+        self.test_messages.try_acquire(&())
+    }
+
+    /// Counts a request from an account. Returns whether it is allowed.
+    pub(crate) fn allow_account(&self, account: &str) -> bool {
+        self.account.try_acquire(&account.to_owned())
+    }
+}
+
+/// An IPv6 address is reduced to its /64 network, because one household has 2^64 addresses.
+pub fn client_network(address: IpAddr) -> IpAddr {
+    match address {
+        IpAddr::V4(_) => address,
+        IpAddr::V6(address) => address.to_ipv4_mapped().map_or_else(
+            || {
+                let [a, b, c, d, ..] = address.segments();
+                Ipv6Addr::new(a, b, c, d, 0, 0, 0, 0).into()
+            },
+            IpAddr::from,
+        ),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn address(text: &str) -> IpAddr {
+        text.parse().unwrap()
+    }
+
+    #[test]
+    fn whoever_asks_too_often_is_stopped_and_nobody_else() {
+        let limits = Limits::new(Rates { address: 2, attempts: 1, account: 1 });
+        let ip = address("203.0.113.1");
+        assert!(limits.allow_address(ip) && limits.allow_address(ip) && !limits.allow_address(ip));
+        assert!(limits.allow_address(address("203.0.113.2")));
+        assert!(limits.allow_attempt(ip) && !limits.allow_attempt(ip));
+        assert!(limits.allow_account("a") && !limits.allow_account("a") && limits.allow_account("b"));
+    }
+
+    #[test]
+    fn an_address_leaves_a_limited_amount_in_a_day() {
+        let (limits, ip, other_ip) = (Limits::new(Rates::default()), address("203.0.113.1"), address("203.0.113.2"));
+        assert_eq!((0..30).filter(|_| limits.allow_upload(ip, 10 << 20)).count(), 20);
+        assert!(limits.allow_upload(other_ip, 10 << 20));
+        assert_eq!((0..30).filter(|_| limits.allow_submission(ip, Submission::Objection)).count(), 10);
+        assert!(limits.allow_submission(ip, Submission::Denial) && limits.allow_submission(other_ip, Submission::Objection));
+    }
+
+    #[test]
+    fn a_network_of_ipv6_is_one_and_a_mapped_address_is_its_own() {
+        assert_eq!(client_network(address("2001:db8:1:2:3:4:5:6")), client_network(address("2001:db8:1:2::1")));
+        assert_ne!(client_network(address("2001:db8:1:2::1")), client_network(address("2001:db8:1:3::1")));
+        assert_eq!(client_network(address("::ffff:203.0.113.1")), address("203.0.113.1"));
+    }
+}

@@ -1,0 +1,17 @@
+//! The state that all requests share: the service, its transactions, caches, limits and clock.
+
+pub(super) mod annex_cache;
+pub mod caches;
+pub mod cast_token;
+pub mod clock;
+pub mod limits;
+pub mod metrics;
+pub(super) mod open_files;
+pub mod service;
+mod staff_accounts;
+pub mod token;
+pub mod tour;
+pub mod transaction;
+pub mod uploads;
+pub(super) mod urls;
+pub(super) mod write_queue;

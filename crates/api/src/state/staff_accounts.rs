@@ -1,0 +1,74 @@
+//! What the service does for a staff account outside a request's transaction: the SMS about it, and the commands of `yepiao admin`.
+
+use yepiao_assembly::message::set::StaffText;
+use yepiao_flows::accounts::second_factor::{self, CodeRecipient, Readiness};
+use yepiao_flows::owners::codes::staff::{self, IssuedCode};
+use yepiao_flows::{Error, Refusal};
+use yepiao_store::accounts::account;
+use zeroize::Zeroizing;
+
+use crate::SmsFault;
+use crate::state::service::{Service, StartFault};
+use crate::state::transaction;
+
+impl Service {
+    /// Makes a code and sends it. It blocks until the provider has answered.
+    pub(crate) fn send_staff_code(&self, recipient: &CodeRecipient) -> Result<IssuedCode, Error> {
+        let refuse = |fault: SmsFault| {
+            tracing::warn!(cause = %fault, "a code for a member of the staff was not sent");
+            Error::Refused(Refusal::StaffCodeNotSent)
+        };
+        self.sms().check_can_send(StaffText::Code).map_err(refuse)?;
+        let code = transaction::write(self, |ctx| staff::create(ctx, recipient))?;
+        if let Err(fault) = self.sms().send_to_staff(StaffText::Code, &code.phone, Some(code.code.as_str()), self.now()) {
+            transaction::write(self, |ctx| staff::cancel(ctx, &code))?;
+            return Err(refuse(fault));
+        }
+        Ok(code)
+    }
+
+    /// Tells an account's phone that a reset link was made, where the templates have a text for it. A failure is only logged: the
+    /// link exists, and the account's log of sign-ins shows it. It blocks until the provider has answered.
+    pub fn notify_of_reset_link(&self, account: &str) {
+        if self.sms().check_can_send(StaffText::ResetLinkMade).is_err() {
+            return;
+        }
+        let failure = match transaction::write(self, |ctx| staff::reserve_reset_notice(ctx, account)) {
+            Ok(Some(phone)) => {
+                self.sms().send_to_staff(StaffText::ResetLinkMade, &phone, None, self.now()).err().map(|fault| fault.to_string())
+            }
+            Ok(None) => None,
+            Err(error) => Some(error.to_string()),
+        };
+        if let Some(fault) = failure {
+            tracing::warn!(cause = %fault, "a member of the staff was not told of a reset link");
+        }
+    }
+
+    /// The id of the account with this login.
+    pub fn find_account(&self, login: &str) -> Result<Option<String>, StartFault> {
+        let login = login.trim().to_lowercase();
+        self.run_flow(|ctx| Ok(account::by_login(ctx.conn, &login)?.map(|account| account.id)))
+    }
+
+    /// Turns the second factor on or off if `turns_on` is given, and returns its state.
+    pub fn switch_second_factor(&self, turns_on: Option<bool>) -> Result<Readiness, StartFault> {
+        self.run_flow(|ctx| {
+            if let Some(turns_on) = turns_on {
+                second_factor::save_switch(ctx, None, turns_on)?;
+            }
+            second_factor::load_readiness(ctx)
+        })
+    }
+
+    /// Makes a code that stands in for the one by SMS.
+    pub fn make_sign_in_code(&self, account: &str) -> Result<Zeroizing<String>, StartFault> {
+        self.run_flow(|ctx| staff::create_from_cli(ctx, account))
+    }
+
+    /// Gives an account another phone. Returns false if that is no number that can get a code.
+    pub fn replace_lost_phone(&self, account: &str, phone: &str) -> Result<bool, StartFault> {
+        let Ok(phone) = second_factor::parse_phone(phone) else { return Ok(false) };
+        self.run_flow(|ctx| second_factor::replace_lost_phone(ctx, account, phone.clone()).map(|()| true))
+    }
+}

@@ -1,0 +1,141 @@
+//! Runs flows in a transaction, with the service's clock and a new random generator. Retries after a conflict with a concurrent
+//! transaction.
+//!
+//! Requests, the scheduler and the command line all use this module, so that all of them retry.
+
+use std::convert::Infallible;
+
+use chacha20::ChaCha20Rng;
+use rand_core::SeedableRng as _;
+use yepiao_flows::voting::log::continuity;
+use yepiao_flows::{Context, Error, Fault, ResultExt as _};
+use yepiao_store::base::identity::Identity;
+use yepiao_store::{self as store, Connection, StoreError};
+
+use crate::state::service::Service;
+
+const MAX_ATTEMPTS: u8 = 4;
+
+/// An error type that reports whether retrying may succeed.
+pub trait Retryable {
+    /// Whether a concurrent transaction caused the error.
+    fn is_contention(&self) -> bool;
+}
+
+impl Retryable for Error {
+    fn is_contention(&self) -> bool {
+        self.is_conflict()
+    }
+}
+
+/// Runs a flow that only reads, on a consistent snapshot.
+pub fn read<T, E>(service: &Service, job: impl Fn(&mut Context<'_>) -> Result<T, E>) -> Result<T, E>
+where
+    E: Retryable + From<Error> + From<StoreError>,
+{
+    run(service, false, &job)
+}
+
+/// Runs a flow that changes data. Either all of its changes are stored or none.
+pub fn write<T, E>(service: &Service, job: impl Fn(&mut Context<'_>) -> Result<T, E>) -> Result<T, E>
+where
+    E: Retryable + From<Error> + From<StoreError>,
+{
+    // Queue before taking a connection, so that waiting writers do not use up the connections that readers need.
+    let _permit = service.wait_to_write()?;
+    run(service, true, &job)
+}
+
+/// The outcome of a dry run. Always returned as an error, so that the transaction is rolled back.
+enum DryRunOutcome<T, E> {
+    Succeeded(T),
+    Failed(E),
+}
+
+impl<T, E: Retryable> Retryable for DryRunOutcome<T, E> {
+    fn is_contention(&self) -> bool {
+        matches!(self, Self::Failed(error) if error.is_contention())
+    }
+}
+
+impl<T, E: From<Error>> From<Error> for DryRunOutcome<T, E> {
+    fn from(error: Error) -> Self {
+        Self::Failed(error.into())
+    }
+}
+
+impl<T, E: From<StoreError>> From<StoreError> for DryRunOutcome<T, E> {
+    fn from(error: StoreError) -> Self {
+        Self::Failed(error.into())
+    }
+}
+
+/// Runs a flow that changes data, then rolls back all of its changes. Returns the flow's result.
+pub(crate) fn dry_run<T, E>(service: &Service, job: impl Fn(&mut Context<'_>) -> Result<T, E>) -> Result<T, E>
+where
+    E: Retryable + From<Error> + From<StoreError>,
+{
+    let result: Result<Infallible, DryRunOutcome<T, E>> =
+        write(service, |ctx| Err(job(ctx).map_or_else(DryRunOutcome::Failed, DryRunOutcome::Succeeded)));
+    match result {
+        Err(DryRunOutcome::Succeeded(value)) => Ok(value),
+        Err(DryRunOutcome::Failed(error)) => Err(error),
+    }
+}
+
+fn run<T, E>(service: &Service, is_write: bool, job: &dyn Fn(&mut Context<'_>) -> Result<T, E>) -> Result<T, E>
+where
+    E: Retryable + From<Error> + From<StoreError>,
+{
+    let mut value = None;
+    run_with_retries(service, is_write, &mut |ctx| job(ctx).map(|output| value = Some(output)))?;
+    value.ok_or_else(|| Error::from(Fault::Impossible("a transaction without a result")).into())
+}
+
+/// The retry loop. It takes a `dyn` closure, so that the pool and transaction code is not compiled again for each flow.
+fn run_with_retries<E>(service: &Service, is_write: bool, job: &mut dyn FnMut(&mut Context<'_>) -> Result<(), E>) -> Result<(), E>
+where
+    E: Retryable + From<Error> + From<StoreError>,
+{
+    let mut attempts = 1;
+    loop {
+        let mut rng = new_rng()?;
+        let check = |connection: &mut Connection| pause_logs_if_stale(service, connection).map_err(E::from);
+        let result = service.pool().with_checked_connection(is_write, check, |connection| {
+            let run_job = |connection: &mut Connection| job(&mut service.context(connection, service.now(), &mut rng));
+            if is_write { store::write(connection, run_job) } else { store::read(connection, run_job) }
+        });
+        match result {
+            Err(error) if error.is_contention() && attempts < MAX_ATTEMPTS => attempts = attempts.saturating_add(1),
+            result => return result,
+        }
+    }
+}
+
+/// Pauses the public logs if the database of a new connection may be missing the newest log entries.
+fn pause_logs_if_stale(service: &Service, connection: &mut Connection) -> Result<(), Error> {
+    let (identity, now, mut rng) = (Identity::query(connection), service.now(), new_rng()?);
+    let (identity, heads) = (identity.as_ref(), service.written_heads().list(now));
+    if store::read(connection, |conn| {
+        continuity::is_database_intact(&mut service.context(conn, now, &mut rng), identity, &heads)
+    })? {
+        return Ok(());
+    }
+    let replication = service.replication();
+    if store::write(connection, |conn| {
+        continuity::adopt_database(&mut service.context(conn, now, &mut rng), identity, &heads, replication)
+    })? {
+        tracing::error!(
+            "the database is a backup or a promoted standby and may lack votes: polls take none until `yepiao admin resume`; `yepiao doctor` lists them"
+        );
+    }
+    service.written_heads().forget(&heads);
+    Ok(())
+}
+
+/// Creates a random generator seeded by the operating system.
+pub(crate) fn new_rng() -> Result<ChaCha20Rng, Error> {
+    let mut seed = zeroize::Zeroizing::new([0; 32]);
+    getrandom::fill(seed.as_mut_slice()).or_fault("the system gives no random numbers")?;
+    Ok(ChaCha20Rng::from_seed(*seed))
+}

@@ -1,0 +1,73 @@
+//! Checks URLs that an operator configures: the service's own and those of external services.
+
+/// Whether requests may be sent to this URL. It must use https (or http for localhost and tests) and have no user name, password
+/// or fragment.
+pub(crate) fn is_allowed(url: &str, is_test: bool) -> bool {
+    let (rest, is_secure) = match (url.strip_prefix("https://"), url.strip_prefix("http://")) {
+        (Some(rest), _) => (rest, true),
+        (None, Some(rest)) => {
+            let host = rest.split(['/', ':', '?']).next();
+            (rest, is_test || matches!(host, Some("localhost" | "127.0.0.1")))
+        }
+        (None, None) => return false,
+    };
+    let host = rest.split(['/', '?']).next().unwrap_or("");
+    is_secure && !host.is_empty() && !rest.contains(['#', ' ', '@'])
+}
+
+/// Whether the URL's host is a name without a dot, as containers on one network have. No host of the internet has such a name.
+pub(crate) fn names_neighbour(url: &str) -> bool {
+    let host = url.split_once("://").and_then(|(_, rest)| rest.split(['/', ':', '?']).next()).unwrap_or("");
+    // A resolver reads a number without dots as an IP address.
+    host.starts_with(|c: char| c.is_ascii_alphabetic())
+        && host.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_'))
+}
+
+/// Whether this is a valid public URL for the service: it passes [`is_allowed`] and has nothing after the host and port.
+pub(crate) fn is_origin(url: &str, is_test: bool) -> bool {
+    let has_no_path = url.split_once("://").is_some_and(|(_, rest)| !rest.contains(['/', '?']));
+    has_no_path && is_allowed(url, is_test)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_is_sent_goes_out_encrypted_or_stays_on_the_machine() {
+        for (url, test, expected) in [
+            ("https://sms.example.cn/send?app=1", false, true),
+            ("http://127.0.0.1:9000/send", false, true),
+            ("http://localhost/send", false, true),
+            ("http://sms.example.cn/send", false, false),
+            ("http://sms.example.cn/send", true, true),
+            ("http://localhost.example.cn/send", false, false),
+            ("ftp://sms.example.cn", true, false),
+            ("https://", true, false),
+            ("https:///send", true, false),
+            ("https://user:secret@sms.example.cn/", true, false),
+            ("https://sms.example.cn/#x", true, false),
+        ] {
+            assert_eq!(is_allowed(url, test), expected, "{url}");
+        }
+    }
+
+    #[test]
+    fn a_public_address_is_scheme_host_and_port() {
+        for (url, test, expected) in [
+            ("https://vote.example.cn", false, true),
+            ("https://vote.example.cn:8443", false, true),
+            ("http://localhost:8080", false, true),
+            ("http://vote.example.cn", false, false),
+            ("http://vote.example.cn", true, true),
+            ("https://vote.example.cn/", false, false),
+            ("https://vote.example.cn?a", false, false),
+            ("https://vote.example.cn#a", false, false),
+            ("https://somebody@vote.example.cn", false, false),
+            ("https://", false, false),
+            ("vote.example.cn", true, false),
+        ] {
+            assert_eq!(is_origin(url, test), expected, "{url}");
+        }
+    }
+}

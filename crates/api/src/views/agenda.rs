@@ -1,0 +1,105 @@
+//! The JSON types for a poll's extent, annexes and offers. They have the same shapes as in `package.json`.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::package;
+
+/// A building, or one stair of it.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ExtentPart {
+    /// The building as the roll spells it.
+    #[schema(min_length = 1, example = "3")]
+    building: String,
+    /// The stair (单元) as the roll spells it. Missing for the whole building.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(min_length = 1, nullable = false, example = "2")]
+    stair: Option<String>,
+}
+
+impl From<&package::Part> for ExtentPart {
+    fn from(part: &package::Part) -> Self {
+        Self { building: part.building.clone(), stair: part.stair.clone() }
+    }
+}
+
+impl From<ExtentPart> for package::Part {
+    fn from(ExtentPart { building, stair }: ExtentPart) -> Self {
+        Self { building, stair }
+    }
+}
+
+/// A document that belongs to a poll, a question or an offer (附件).
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Annex {
+    #[schema(min_length = 1, max_length = 200, example = "物业服务合同（草案）")]
+    title: String,
+    /// SHA-256 of the stored file.
+    #[schema(value_type = String, pattern = "^[0-9a-f]{64}$")]
+    sha256: Digest,
+    /// The size of the stored file.
+    bytes: u64,
+}
+
+impl From<&package::Annex> for Annex {
+    fn from(annex: &package::Annex) -> Self {
+        Self { title: annex.title.clone(), sha256: annex.sha256, bytes: annex.bytes }
+    }
+}
+
+impl From<Annex> for package::Annex {
+    fn from(Annex { title, sha256, bytes }: Annex) -> Self {
+        Self { title, sha256, bytes }
+    }
+}
+
+/// One of the offers among which the owners choose.
+#[derive(Serialize, ToSchema)]
+pub struct Offer {
+    /// The name as printed on the ballot.
+    name: String,
+    /// One text for each of the question's columns.
+    cells: Vec<String>,
+    /// What the offer costs the owners together, in fen.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    amount: Option<u64>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    annexes: Vec<Annex>,
+}
+
+impl From<&package::Offer> for Offer {
+    fn from(offer: &package::Offer) -> Self {
+        Self { name: offer.name.clone(), cells: offer.cells.clone(), amount: offer.amount, annexes: convert_all(&offer.annexes) }
+    }
+}
+
+/// An offer, as entered.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewOffer {
+    /// The name as printed on the ballot.
+    #[schema(min_length = 1, max_length = 60, example = "绿园物业")]
+    name: String,
+    /// One text for each of the question's columns.
+    #[serde(default)]
+    cells: Vec<String>,
+    /// What the offer costs the owners together, in fen.
+    #[schema(minimum = 1, nullable = false)]
+    amount: Option<u64>,
+    #[serde(default)]
+    annexes: Vec<Annex>,
+}
+
+impl From<NewOffer> for package::Offer {
+    fn from(NewOffer { name, cells, amount, annexes }: NewOffer) -> Self {
+        Self { name, cells, amount, annexes: convert_all(annexes) }
+    }
+}
+
+/// Converts a list between its JSON form and its form in the package.
+pub fn convert_all<T: From<I::Item>, I: IntoIterator>(values: I) -> Vec<T> {
+    values.into_iter().map(T::from).collect()
+}

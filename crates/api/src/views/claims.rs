@@ -1,0 +1,49 @@
+//! A claim as its claimant finds it again.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_flows::owners::claims;
+use yepiao_store::owners::claim::{Claim, ClaimStatus};
+use zeroize::Zeroizing;
+
+use crate::to_rfc3339;
+use crate::views::rolls::Unit;
+
+/// One of a person's own claims.
+#[derive(Serialize, ToSchema)]
+pub struct OwnClaim {
+    number: String,
+    /// Whether it asks for nothing but another phone number.
+    is_phone_change: bool,
+    unit: Unit,
+    state: ClaimStatus,
+    #[schema(format = DateTime)]
+    created_at: String,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    decided_at: Option<String>,
+    /// The day by which the staff answer. Only a waiting change of number has one.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    due_on: Option<String>,
+    /// The staff's answer.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(value_type = String, nullable = false))]
+    answer: Option<Zeroizing<String>>,
+}
+
+pub fn to_claimed_unit(claim: &Claim) -> Unit {
+    Unit { building: claim.building.clone(), stair: claim.stair.clone(), room: claim.room.clone() }
+}
+
+impl From<claims::OwnClaim> for OwnClaim {
+    fn from(claims::OwnClaim { claim, answer }: claims::OwnClaim) -> Self {
+        Self {
+            due_on: claims::find_due_day(&claim).map(|day| day.to_string()),
+            unit: to_claimed_unit(&claim),
+            number: claim.number,
+            is_phone_change: claim.is_phone_change,
+            state: claim.state,
+            created_at: to_rfc3339(claim.created_at),
+            decided_at: claim.decided_at.map(to_rfc3339),
+            answer,
+        }
+    }
+}

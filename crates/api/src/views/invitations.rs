@@ -1,0 +1,63 @@
+//! Invitations, to a community or to an office.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_flows::accounts::invite::{self, InvitationLink, InvitationState};
+use yepiao_flows::accounts::staff;
+use yepiao_store::Millis;
+use yepiao_store::accounts::invitation::{self, Grant};
+
+use crate::state::service::Service;
+use crate::to_rfc3339;
+
+/// A one-time link. It cannot be shown again.
+#[derive(Serialize, ToSchema)]
+pub struct Link {
+    /// The invitation's id.
+    id: String,
+    /// The link. Send it to the person privately, so that nobody else can read it.
+    link: String,
+    #[schema(format = DateTime)]
+    expires_at: String,
+}
+
+/// An entry in the list of invitations.
+#[derive(Serialize, ToSchema)]
+pub struct Invitation {
+    id: String,
+    role: Grant,
+    buildings: Vec<String>,
+    /// The name of the invited person, if given.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    name: Option<String>,
+    /// The account that created the invitation. Missing if it was created on the command line.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    invited_by: Option<String>,
+    #[schema(format = DateTime)]
+    expires_at: String,
+    state: InvitationState,
+}
+
+impl Link {
+    pub fn new(service: &Service, invitation: InvitationLink) -> Self {
+        Self {
+            id: invitation.id,
+            link: service.invitation_link(&invitation.secret).to_string(),
+            expires_at: to_rfc3339(invitation.expires_at),
+        }
+    }
+}
+
+impl Invitation {
+    pub fn new(row: invitation::Invitation, now: Millis) -> Self {
+        Self {
+            state: invite::state(&row, now),
+            id: row.id,
+            role: row.role,
+            buildings: staff::parse_buildings(&row.buildings).unwrap_or_default(),
+            name: row.name,
+            invited_by: row.invited_by,
+            expires_at: to_rfc3339(row.expires_at),
+        }
+    }
+}

@@ -1,0 +1,346 @@
+//! The JSON types of named lists that several route modules share.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_assembly::convener::Convener;
+use yepiao_assembly::list::disclosure::{Disclosure, HeadCount, Remark};
+use yepiao_assembly::list::{Answer, Purpose, Question, QuestionTotals, State, Totals};
+use yepiao_assembly::relay::Enterer;
+use yepiao_election::outcome::{Majority, MatterVerdict, Subject};
+use yepiao_flows::governance::lists::{NamedList, ending, steps, trace};
+use yepiao_flows::{Context, Error, Result};
+
+use crate::to_rfc3339;
+use crate::views::PeopleAndArea;
+use crate::views::agenda::{Annex, ExtentPart, convert_all};
+use crate::views::polls::BilingualText;
+use crate::views::receipts::ListSignedEnd;
+use crate::views::take_downs::TakeDownMark;
+
+/// Path parameters of a named list.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+pub struct ListPath {
+    /// The community's id.
+    pub community: String,
+    /// The list's id.
+    pub list: String,
+}
+
+/// A question of a list.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ListQuestion {
+    #[schema(min_length = 1, max_length = 200, example = "您最希望先办哪件事？")]
+    text: String,
+    #[schema(min_items = 2, max_items = 9)]
+    options: Vec<String>,
+    /// Whether an owner may choose several options. Missing if false.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    multiple: bool,
+}
+
+impl From<ListQuestion> for Question {
+    fn from(ListQuestion { text, options, multiple }: ListQuestion) -> Self {
+        Self { text, options, allows_several: multiple }
+    }
+}
+
+impl From<Question> for ListQuestion {
+    fn from(Question { text, options, allows_several }: Question) -> Self {
+        Self { text, options, multiple: allows_several }
+    }
+}
+
+/// Reads the answers of a request from whichever of its two fields has them.
+pub fn parse_answers(answers: Vec<Option<usize>>, choices: Vec<Vec<usize>>) -> Result<Vec<Answer>> {
+    if choices.is_empty() {
+        return Ok(answers.into_iter().map(|option| option.map_or(Answer::Skipped, Answer::One)).collect());
+    }
+    if !answers.is_empty() {
+        let messages = ["answers 和 choices 只能给一个", "Give either answers or choices, not both"];
+        return Err(Error::field("/choices", "unknown", messages));
+    }
+    Ok(choices.into_iter().map(Answer::new).collect())
+}
+
+/// The fields `answers` and `choices` of a response.
+pub fn to_answer_fields(answers: &[Answer]) -> (Vec<Option<usize>>, Vec<Vec<usize>>) {
+    answers.iter().map(|answer| (answer.options().first().copied(), answer.options().to_vec())).unzip()
+}
+
+/// The totals of a list, by people and area.
+#[derive(Serialize, ToSchema)]
+#[schema(as = ListTotals)]
+pub struct TotalsView {
+    entitled: PeopleAndArea,
+    answered: PeopleAndArea,
+    /// The voters who did not respond, or who withdrew their response.
+    silent: PeopleAndArea,
+    /// The number of respondents who are no longer on the roll. Their responses do not count.
+    lapsed: u64,
+    questions: Vec<ListQuestionTotals>,
+    /// The result. Present only for a signed vote that is closed.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    verdict: Option<MatterVerdict>,
+    /// The majority that a signed vote needs.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    majority: Option<Majority>,
+}
+
+/// The totals of one question.
+#[derive(Serialize, ToSchema)]
+struct ListQuestionTotals {
+    /// The totals for each option, in the order of the question's options. A voter who chose several counts in each.
+    options: Vec<PeopleAndArea>,
+    /// The voters who responded to the list but skipped this question.
+    skipped: PeopleAndArea,
+}
+
+impl From<QuestionTotals> for ListQuestionTotals {
+    fn from(QuestionTotals { options, skipped }: QuestionTotals) -> Self {
+        Self { options: convert_all(options), skipped: skipped.into() }
+    }
+}
+
+impl TotalsView {
+    pub fn new(list: &NamedList, totals: Totals) -> Self {
+        let Totals { entitled, answered, silent, lapsed, questions, verdict } = totals;
+        Self {
+            entitled: entitled.into(),
+            answered: answered.into(),
+            silent: silent.into(),
+            lapsed,
+            questions: convert_all(questions),
+            verdict,
+            majority: list.content.subject.map(Subject::majority),
+        }
+    }
+}
+
+/// What a result says beside its totals: how the electorate changed after the publication, and how the responses came.
+#[derive(Serialize, ToSchema)]
+struct ListDisclosure {
+    /// The eligible voters at the publication.
+    published: PeopleAndArea,
+    /// The voters who were taken off the roll since. A sale or a changed area counts as removed and as added.
+    removed: PeopleAndArea,
+    added: PeopleAndArea,
+    /// The number of voters who stayed, with other names or co-owners.
+    renamed: usize,
+    /// The number of voters for whom the staff changed or added a phone number.
+    numbers_changed: usize,
+    /// The number of versions of the roll that were made between the publication and the end.
+    roll_versions: u64,
+    /// The number of voters who were removed in the 30 days before the publication.
+    removed_earlier: u64,
+    /// The number of voters who were added in those days.
+    added_earlier: u64,
+    /// The number of voters whose phone number was changed in those days.
+    numbers_changed_earlier: usize,
+    /// The number of valid responses that came by phone.
+    phone: usize,
+    /// The number of valid responses that were signed at the door.
+    door: usize,
+    /// The number of valid responses on paper.
+    paper: usize,
+    /// The number of valid responses by a proxy.
+    mandate: usize,
+    /// The number of voters whose last line was entered after `closes_at`.
+    entered_late: usize,
+    /// The number of voters whose response by phone was replaced by a line that the staff entered.
+    own_replaced: usize,
+    /// The number of other voters for whom the staff entered differing lines.
+    entered_replaced: usize,
+    /// The number of voters whose last line came from a number that the staff gave them after the publication.
+    from_changed_numbers: usize,
+    /// The number of voters for whom a line from such a number was kept from replacing an earlier one.
+    held_back: usize,
+    /// The verdict by the roll of the publication. Present only if it differs.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    verdict_as_published: Option<MatterVerdict>,
+    /// The verdict without changed numbers, and with each owner's own response in place of an entered one. Present only if it
+    /// differs.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    verdict_by_own_lines: Option<MatterVerdict>,
+    /// All this in sentences, as on the board.
+    remarks: Vec<ListDisclosureRemark>,
+}
+
+/// A sentence about the circumstances of a result.
+#[derive(Serialize, ToSchema)]
+struct ListDisclosureRemark {
+    words: BilingualText,
+    /// Whether it says that the verdict depends on what the staff did.
+    warns: bool,
+}
+
+impl From<Disclosure> for ListDisclosure {
+    fn from(disclosure: Disclosure) -> Self {
+        let Disclosure { electorate, earlier, lines, verdict_as_published, verdict_by_own_lines, .. } = disclosure;
+        let to_remark = |Remark { text, is_warning }| ListDisclosureRemark { words: text.into(), warns: is_warning };
+        Self {
+            published: electorate.published.into(),
+            removed: electorate.removed.into(),
+            added: electorate.added.into(),
+            renamed: electorate.renamed,
+            numbers_changed: electorate.numbers_changed,
+            roll_versions: electorate.roll_versions,
+            removed_earlier: earlier.removed,
+            added_earlier: earlier.added,
+            numbers_changed_earlier: earlier.numbers,
+            phone: lines.phone,
+            door: lines.door,
+            paper: lines.paper,
+            mandate: lines.mandate,
+            entered_late: lines.entered_late,
+            own_replaced: lines.own_replaced,
+            entered_replaced: lines.entered_replaced,
+            from_changed_numbers: lines.from_changed_numbers,
+            held_back: lines.held_back,
+            verdict_as_published,
+            verdict_by_own_lines,
+            remarks: disclosure.describe().into_iter().map(to_remark).collect(),
+        }
+    }
+}
+
+/// How many people had voted when a signed vote was cancelled.
+#[derive(Serialize, ToSchema)]
+struct ListHeadCount {
+    entitled: u64,
+    answered: u64,
+    /// The people for each option. Present from five responses on.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    options: Option<Vec<u64>>,
+    /// The same in a sentence.
+    words: BilingualText,
+}
+
+impl From<&HeadCount> for ListHeadCount {
+    fn from(count: &HeadCount) -> Self {
+        Self {
+            entitled: count.entitled,
+            answered: count.answered,
+            options: count.options.clone(),
+            words: count.describe().into(),
+        }
+    }
+}
+
+/// A named list (签名册). This view contains no owners' names, and is the same for the staff and the public.
+#[derive(Serialize, ToSchema)]
+#[schema(as = NamedList)]
+pub struct ListView {
+    id: String,
+    /// The current version. Put it in quotation marks when you send it in `If-Match`.
+    version: i64,
+    purpose: Purpose,
+    /// A list stays `open` after `closes_at`, until the staff close it or `entry_ends_at` is reached.
+    state: State,
+    title: String,
+    text: String,
+    /// The paragraphs of the text, if the list collects comments on a draft. Comments refer to them by number, from 1. Empty for
+    /// other lists.
+    paragraphs: Vec<String>,
+    /// The buildings and stairs whose owners are asked. Empty for the whole estate.
+    extent: Vec<ExtentPart>,
+    annexes: Vec<Annex>,
+    questions: Vec<ListQuestion>,
+    /// The legal category of a signed vote's proposal.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    subject: Option<Subject>,
+    convener: Convener,
+    /// The role that published the list in the name of another body (代录).
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    relayed_by: Option<Enterer>,
+    /// Present if the text or the annexes were taken down.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    taken_down: Option<TakeDownMark>,
+    /// The number of full days during which owners can respond.
+    days: u16,
+    /// When the list opens. For a draft, this assumes that it is published now.
+    #[schema(format = DateTime)]
+    opens_at: String,
+    /// The deadline for responses (exclusive). For a draft, this assumes that it is published now.
+    #[schema(format = DateTime)]
+    closes_at: String,
+    /// Until when the staff can enter responses that were signed in time. The list then closes by itself. Missing in a draft.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    entry_ends_at: Option<String>,
+    /// Whether an owner can answer now.
+    takes_lines: bool,
+    /// False for a signed vote in a place whose law allows votes by phone only on its own platform.
+    takes_phone: bool,
+    /// What the law of the place says about votes by phone, if it restricts them.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    phone_note: Option<BilingualText>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    published_at: Option<String>,
+    /// When the list was closed or cancelled.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    ended_at: Option<String>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    cancel_reason: Option<String>,
+    /// The eligible voters at the time of publication. Updated when the list is closed.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    entitled: Option<PeopleAndArea>,
+    /// Present once the list is closed.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    totals: Option<TotalsView>,
+    /// Present with `totals` or `head_count`, unless a program before 0.4.0 closed the list.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    disclosure: Option<ListDisclosure>,
+    /// Present if a signed vote was cancelled after owners had voted.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    head_count: Option<ListHeadCount>,
+    /// SHA-256 of `table.csv`. Present once the list is closed.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    digest: Option<String>,
+    /// Present once it has ended, unless a program before 0.4.0 ended it. There is then an `evidence.zip`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    signed_end: Option<ListSignedEnd>,
+    /// Whether owners get an SMS when the staff enter a response for them. This depends on the operator's SMS provider and
+    /// templates.
+    tells_owner: bool,
+}
+
+impl ListView {
+    pub fn new(ctx: &mut Context<'_>, list: &NamedList) -> Result<Self> {
+        let (opens_at, closes_at) = steps::find_schedule(ctx, list)?;
+        let phone_votes = steps::find_phone_votes(ctx, list)?;
+        let NamedList { row, content, figures } = list;
+        Ok(Self {
+            id: row.id.clone(),
+            version: row.version,
+            purpose: row.purpose,
+            state: list.state(ctx.now),
+            title: content.title.clone(),
+            text: content.text.clone(),
+            paragraphs: content.paragraphs().filter(|_| row.purpose == Purpose::Comments).map(str::to_owned).collect(),
+            extent: convert_all(&content.extent),
+            annexes: convert_all(&content.annexes),
+            questions: convert_all(content.questions.clone()),
+            subject: content.subject,
+            convener: content.convener,
+            relayed_by: list.relayed_by(),
+            taken_down: TakeDownMark::of_subject(ctx, &row.id)?,
+            days: content.days,
+            opens_at: to_rfc3339(opens_at),
+            closes_at: to_rfc3339(closes_at),
+            entry_ends_at: ending::find_entry_end(list, ctx.now).map(to_rfc3339),
+            takes_lines: list.accepts_responses(ctx.now),
+            takes_phone: phone_votes.are_taken(),
+            phone_note: phone_votes.explain().map(BilingualText::from),
+            published_at: row.published_at.map(to_rfc3339),
+            ended_at: row.ended_at.map(to_rfc3339),
+            cancel_reason: row.cancel_reason.clone(),
+            entitled: figures.entitled.map(PeopleAndArea::from),
+            totals: figures.totals.clone().map(|totals| TotalsView::new(list, totals)),
+            disclosure: figures.disclosure.map(ListDisclosure::from),
+            head_count: figures.head_count.as_ref().map(ListHeadCount::from),
+            digest: figures.digest.map(|digest| digest.to_string()),
+            signed_end: figures.end.map(ListSignedEnd::from),
+            tells_owner: trace::can_notify_owners(ctx)?,
+        })
+    }
+}

@@ -1,0 +1,25 @@
+//! A nomination as 我家 lists it.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_flows::voting::nominations::ListedNomination;
+use yepiao_store::voting::nomination::NominationStatus;
+
+use crate::to_rfc3339;
+
+/// An owner's newest nomination in one poll.
+#[derive(Serialize, ToSchema)]
+pub struct OwnNominationRow {
+    /// The poll's id.
+    poll: String,
+    poll_title: String,
+    standing: NominationStatus,
+    #[schema(format = DateTime)]
+    created_at: String,
+}
+
+impl From<ListedNomination> for OwnNominationRow {
+    fn from(ListedNomination { row, poll_title }: ListedNomination) -> Self {
+        Self { poll: row.poll_id, poll_title, standing: row.standing, created_at: to_rfc3339(row.created_at) }
+    }
+}

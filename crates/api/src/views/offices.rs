@@ -1,0 +1,33 @@
+//! Street offices and districts.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_store::accounts::office::{Office, OfficeKind};
+
+/// A street office 街道 or a district 区.
+#[derive(Serialize, ToSchema)]
+#[schema(as = SupervisingOffice)]
+pub struct OfficeView {
+    id: String,
+    kind: OfficeKind,
+    name: String,
+    /// The id of a street office's district.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    district: Option<String>,
+    /// Where it receives owners.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    address: Option<String>,
+}
+
+impl From<&Office> for OfficeView {
+    fn from(office: &Office) -> Self {
+        let address = Some(office.address.clone()).filter(|address| !address.is_empty());
+        Self {
+            id: office.id.clone(),
+            kind: office.kind,
+            name: office.name.clone(),
+            district: office.district_id.clone(),
+            address,
+        }
+    }
+}

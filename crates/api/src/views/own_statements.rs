@@ -1,0 +1,130 @@
+//! An owner's own issues and objections, and what the owner adds to them.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::governance::issues::own::OwnIssue;
+use yepiao_flows::owners::raisers::Addition;
+use yepiao_flows::voting::own_objections::OwnObjection;
+use yepiao_store::governance::issue::{IssueState, Party};
+use yepiao_store::voting::objection::{ObjectionDecision, ObjectionTopic};
+use zeroize::Zeroizing;
+
+use crate::to_rfc3339;
+
+/// An issue, or an objection to a named list, as its raiser sees it.
+#[derive(Serialize, ToSchema)]
+#[schema(as = OwnIssue)]
+pub struct OwnIssueView {
+    number: i64,
+    /// The id of the named list, if the issue is an objection to one.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    list: Option<String>,
+    #[schema(format = DateTime)]
+    at: String,
+    state: IssueState,
+    overdue: bool,
+    withdrawn: bool,
+    /// The staff's summary. Missing until they accept the issue.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    summary: Option<String>,
+    /// The owner's own words, with their additions.
+    #[schema(value_type = String)]
+    text: Zeroizing<String>,
+    /// False if somebody typed the owner's name and number without signing in.
+    signed_in: bool,
+    /// The newest reply that was not taken down.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    reply: Option<LatestIssueReply>,
+}
+
+/// What a party has last said about an issue.
+#[derive(Serialize, ToSchema)]
+struct LatestIssueReply {
+    party: Party,
+    /// Whether the staff entered it on the party's behalf (代录).
+    relayed: bool,
+    text: String,
+}
+
+impl From<OwnIssue> for OwnIssueView {
+    fn from(OwnIssue { progress, statement }: OwnIssue) -> Self {
+        let reply = progress
+            .replies
+            .into_iter()
+            .rev()
+            .find_map(|reply| Some(LatestIssueReply { party: reply.party, relayed: reply.is_relayed, text: reply.text? }));
+        let row = progress.row;
+        Self {
+            number: row.number,
+            list: row.list_id,
+            at: to_rfc3339(row.at),
+            state: row.state,
+            overdue: progress.is_overdue,
+            withdrawn: progress.withdrawn_at.is_some(),
+            summary: row.summary,
+            signed_in: statement.person.sign_in.is_some(),
+            text: statement.text,
+            reply,
+        }
+    }
+}
+
+/// An objection to a poll, as the objector sees it.
+#[derive(Serialize, ToSchema)]
+#[schema(as = OwnObjection)]
+pub struct OwnObjectionView {
+    /// The poll's id.
+    poll: String,
+    poll_title: String,
+    number: i64,
+    about: ObjectionTopic,
+    #[schema(format = DateTime)]
+    at: String,
+    withdrawn: bool,
+    /// The owner's own words, with their additions.
+    #[schema(value_type = String)]
+    text: Zeroizing<String>,
+    /// False if somebody typed the owner's name and number without signing in.
+    signed_in: bool,
+    /// Missing until the objection is answered, like `answer`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    decision: Option<ObjectionDecision>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    answer: Option<String>,
+}
+
+impl From<OwnObjection> for OwnObjectionView {
+    fn from(OwnObjection { row, poll_title, statement }: OwnObjection) -> Self {
+        Self {
+            withdrawn: row.withdrawn_at().is_some(),
+            poll: row.poll_id,
+            poll_title,
+            number: row.number,
+            about: row.about,
+            at: to_rfc3339(row.at),
+            signed_in: statement.person.sign_in.is_some(),
+            text: statement.text,
+            decision: row.decision,
+            answer: row.decision.and(row.answer),
+        }
+    }
+}
+
+/// More words about your own issue or objection, or the withdrawal of an objection.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewAddition {
+    /// It is appended to the text under today's date, and is not published. A withdrawal needs none.
+    #[serde(default)]
+    #[schema(value_type = String, max_length = 2000)]
+    text: Zeroizing<String>,
+    /// Whether this withdraws the objection. That cannot be undone, and takes a pass from a code, not a remembered one.
+    #[serde(default)]
+    withdraws: bool,
+}
+
+impl From<NewAddition> for Addition {
+    fn from(NewAddition { text, withdraws }: NewAddition) -> Self {
+        Self { text, withdraws }
+    }
+}

@@ -1,0 +1,75 @@
+//! A poll's proposed schedule and its warnings, as shown in the timeline and in the preview of a step.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::notice::Kind as NoticeKind;
+use yepiao_assembly::plan::Stage;
+use yepiao_flows::voting::review::{Concern, WarnedStep};
+
+use crate::state::clock::to_rfc3339;
+use crate::views::polls::BilingualText;
+
+/// One phase of a poll with its actual or proposed dates. All dates are local.
+#[derive(Serialize, ToSchema)]
+pub struct PlanStage {
+    state: Phase,
+    /// The day on which the poll reached this state. For a future state, the day on which the poll can reach it.
+    #[schema(format = Date)]
+    from: String,
+    /// The last day for posting this phase's notice at all places.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    post_by: Option<String>,
+    /// The last day of the publication, nomination or voting period. For `filed`, the filing deadline. Missing if it has passed.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    until: Option<String>,
+    /// Whether the dates may still change, because the rule set has no holiday calendar for them.
+    provisional: bool,
+}
+
+impl From<Stage> for PlanStage {
+    fn from(Stage { phase, from, post_by, until, is_provisional }: Stage) -> Self {
+        let [post_by, until] = [post_by, until].map(|day| day.map(|day| day.to_string()));
+        Self { state: phase, from: from.to_string(), post_by, until, provisional: is_provisional }
+    }
+}
+
+/// A warning about a step. It does not block the step.
+#[derive(Serialize, ToSchema)]
+pub struct StepWarning {
+    /// `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`, `nomination_runs`, `namesakes`, `unreachable`,
+    /// `seats_changed`, `petition_limit`, `candidate_trustee`,
+    /// `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`, `group_limit`, `no_https`, `single_trustee`,
+    /// `no_spare_trustee`, `undelivered`, `unreached`, `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be added.
+    code: &'static str,
+    /// A description of the problem.
+    words: BilingualText,
+    /// The consequences of the problem, and what to do about it.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    advice: Option<BilingualText>,
+    /// The step that the warning applies to. Missing if the warning is about a general duty and applies to every step.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    step: Option<WarnedStep>,
+    /// The kind of notice that the warning is about.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    notice: Option<NoticeKind>,
+    /// The deadline for fixing the problem.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    due: Option<String>,
+    /// Whether the deadline has passed.
+    overdue: bool,
+}
+
+impl From<Concern> for StepWarning {
+    fn from(Concern { finding, step, due, is_overdue }: Concern) -> Self {
+        Self {
+            code: finding.code(),
+            words: finding.words().into(),
+            advice: finding.advice().map(BilingualText::from),
+            step,
+            notice: finding.notice(),
+            due: due.map(to_rfc3339),
+            overdue: is_overdue,
+        }
+    }
+}

@@ -1,0 +1,715 @@
+//! The JSON types for polls, as shown to staff and visitors.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_assembly::convener::Convener;
+use yepiao_assembly::course::{LegalPeriod, NoticeRecord, PeriodDates, Phase};
+use yepiao_assembly::relay::Enterer;
+use yepiao_election::language::{Language, Text};
+use yepiao_election::log::loss::Loss;
+use yepiao_election::outcome::{Majority, Subject};
+use yepiao_election::package::{AgendaItem, CommitteeVote, Scope, Warning};
+use yepiao_election::rules::CalendarFault;
+use yepiao_election::strike::{Strike, StrikeCause};
+use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::upkeep::retention::record::Audience;
+use yepiao_flows::voting::polls;
+use yepiao_flows::voting::polls::Contact;
+
+use crate::Result;
+use crate::http::reply;
+use crate::state::clock::to_rfc3339;
+use crate::views::agenda::{Annex, ExtentPart, Offer, convert_all};
+
+/// A human-readable text in Chinese and English.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Words)]
+pub struct BilingualText {
+    zh: String,
+    en: String,
+}
+
+impl From<Text<String>> for BilingualText {
+    fn from([zh, en]: Text<String>) -> Self {
+        Self { zh, en }
+    }
+}
+
+impl From<Text<&str>> for BilingualText {
+    fn from([zh, en]: Text<&str>) -> Self {
+        Self { zh: zh.into(), en: en.into() }
+    }
+}
+
+/// Which seats the election fills.
+#[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ElectionScope {
+    /// The whole committee, which has an odd number of seats.
+    Whole,
+    /// Only the vacant seats are filled (补选).
+    Vacancies,
+}
+
+impl From<ElectionScope> for Scope {
+    fn from(scope: ElectionScope) -> Self {
+        match scope {
+            ElectionScope::Whole => Self::Whole,
+            ElectionScope::Vacancies => Self::Vacancies,
+        }
+    }
+}
+
+/// A published candidate.
+#[derive(Serialize, ToSchema)]
+pub struct Candidate {
+    name: String,
+    building: String,
+    /// The candidate's age range, for example `60-69`.
+    age_band: String,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    political_status: Option<String>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    occupation: Option<String>,
+    resume: String,
+    plans: String,
+    /// SHA-256 of the photo.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    photo: Option<String>,
+}
+
+/// A question of a poll.
+#[derive(Serialize, ToSchema)]
+#[serde(tag = "type", rename_all = "snake_case")]
+pub enum PollItem {
+    /// The election of a committee.
+    Committee {
+        /// The question as printed on the ballot.
+        title: String,
+        text: String,
+        scope: ElectionScope,
+        seats: u16,
+        /// Maximum number of alternates (候补).
+        alternates: u16,
+        /// With `up_to_seats`, voters pick at most one candidate per seat. With `each`, they mark each one 同意, 反对 or 弃权.
+        vote: CommitteeVote,
+        /// The candidates in the published order; empty before they are published.
+        candidates: Vec<Candidate>,
+    },
+    /// A question on any other matter. The possible answers are 同意, 反对 and 弃权.
+    Matter {
+        /// The subject: one of the nine listed in 民法典 article 278.
+        subject: Subject,
+        /// The question as printed on the ballot.
+        title: String,
+        text: String,
+        /// The majority required among participants, both by people and by area. `ordinary`: more than half; `special`: at least
+        /// three quarters.
+        majority: Majority,
+        /// What the matter costs the owners together, in fen.
+        #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+        amount: Option<u64>,
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        #[schema(required = false)]
+        annexes: Vec<Annex>,
+    },
+    /// A choice of one of several offers. The possible answers are the offers, 都不同意 and 弃权.
+    Choice {
+        /// The subject: one of the nine listed in 民法典 article 278.
+        subject: Subject,
+        /// The question as printed on the ballot.
+        title: String,
+        text: String,
+        /// The majority that an offer needs among participants, both by people and by area.
+        majority: Majority,
+        /// The headings under which the offers are compared.
+        columns: Vec<String>,
+        /// The offers in the order entered. From the announcement on, they are in the order drawn with `offer_seed`.
+        offers: Vec<Offer>,
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        #[schema(required = false)]
+        annexes: Vec<Annex>,
+    },
+}
+
+fn item_view(poll_item: &AgendaItem) -> PollItem {
+    match poll_item {
+        AgendaItem::Committee(item) => PollItem::Committee {
+            title: item.title.clone(),
+            text: item.text.clone(),
+            scope: match item.scope {
+                Scope::Whole => ElectionScope::Whole,
+                Scope::Vacancies => ElectionScope::Vacancies,
+            },
+            seats: item.seats,
+            alternates: item.alternates,
+            vote: item.vote,
+            candidates: item.candidates.iter().map(candidate_view).collect(),
+        },
+        AgendaItem::Matter(item) => PollItem::Matter {
+            subject: item.subject,
+            title: item.title.clone(),
+            text: item.text.clone(),
+            majority: item.subject.majority(),
+            amount: item.amount,
+            annexes: convert_all(&item.annexes),
+        },
+        AgendaItem::Choice(item) => PollItem::Choice {
+            subject: item.subject,
+            title: item.title.clone(),
+            text: item.text.clone(),
+            majority: item.subject.majority(),
+            columns: item.columns.clone(),
+            offers: convert_all(&item.offers),
+            annexes: convert_all(&item.annexes),
+        },
+    }
+}
+
+pub fn candidate_view(candidate: &yepiao_election::package::Candidate) -> Candidate {
+    Candidate {
+        name: candidate.name.clone(),
+        building: candidate.building.clone(),
+        age_band: candidate.age_band.clone(),
+        political_status: candidate.political_status.clone(),
+        occupation: candidate.occupation.clone(),
+        resume: candidate.resume.clone(),
+        plans: candidate.plans.clone(),
+        photo: candidate.photo.map(|photo| photo.to_string()),
+    }
+}
+
+/// The rule set of a poll.
+#[derive(Serialize, ToSchema)]
+#[schema(as = RuleSetNamed)]
+struct RuleSetSummary {
+    /// The rule set's id, for example `jilin-changchun`.
+    id: String,
+    name: String,
+    /// SHA-256 of `rules.toml`.
+    digest: String,
+}
+
+/// The published roll.
+#[derive(Serialize, ToSchema)]
+#[schema(as = RollPublished)]
+struct PublishedRoll {
+    /// The salted digest of the whole roll. `opening.json` will contain this digest.
+    digest: String,
+    /// SHA-256 of the public list.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    masked_digest: Option<String>,
+    #[schema(format = DateTime)]
+    published_at: String,
+}
+
+/// The published candidates.
+#[derive(Serialize, ToSchema)]
+#[schema(as = CandidatesPublished)]
+struct PublishedCandidates {
+    /// SHA-256 of the candidates' canonical JSON.
+    digest: String,
+    #[schema(format = DateTime)]
+    published_at: String,
+}
+
+/// The announced meeting.
+#[derive(Serialize, ToSchema)]
+#[schema(as = MeetingAnnounced)]
+struct AnnouncedMeeting {
+    /// SHA-256 of `package.json`.
+    package: String,
+    #[schema(format = DateTime)]
+    announced_at: String,
+    #[schema(format = DateTime)]
+    opens: String,
+    /// The end of the voting (exclusive).
+    #[schema(format = DateTime)]
+    closes: String,
+}
+
+/// A legal period that has begun.
+#[derive(Serialize, ToSchema)]
+#[schema(as = PeriodShown)]
+pub struct PeriodView {
+    period: LegalPeriod,
+    name: BilingualText,
+    #[schema(format = DateTime)]
+    began: String,
+    /// The last day of the period, in local time. The whole day is included, except for `vote_window`, which ends at `ends`.
+    /// Missing if the rule set has no holiday calendar for that year, or if the notice is not posted yet.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    last_day: Option<String>,
+    /// When the period ends (exclusive).
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    ends: Option<String>,
+    /// Whether the notice still has to be posted at some places. If so, the end of the period is not known yet.
+    waits_for_notice: bool,
+    /// Whether the period has started although some places lack a photo of the posted notice. If so, its end could be delayed.
+    lacks_photos: bool,
+    /// The year for which the rule set has no holiday calendar, if there is one.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    lacks_holidays_of: Option<i16>,
+}
+
+/// A legal period that the chair overrode, with the reason.
+#[derive(Serialize, ToSchema)]
+#[schema(as = OverrideShown)]
+struct OverrideView {
+    period: LegalPeriod,
+    /// When the period would have ended. Missing if the rule set has no holiday calendar for that year.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    due: Option<String>,
+    #[schema(format = DateTime)]
+    at: String,
+    /// The chair's reason.
+    reason: String,
+}
+
+/// A missed deadline.
+#[derive(Serialize, ToSchema)]
+#[schema(as = LateShown)]
+struct MissedDeadlineView {
+    period: LegalPeriod,
+    #[schema(format = DateTime)]
+    due: String,
+    #[schema(format = DateTime)]
+    at: String,
+}
+
+/// A candidate who was removed from the election after the announcement.
+#[derive(Serialize, ToSchema)]
+#[schema(as = StruckShown)]
+struct RemovedCandidateView {
+    /// The candidate's zero-based position in the published order.
+    candidate: usize,
+    /// The name as on the ballot.
+    name: String,
+    /// Why the candidate was removed: `withdrew`, `ineligible` or `died`.
+    #[schema(value_type = String)]
+    cause: StrikeCause,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    reason: Option<String>,
+    /// Who decided to remove the candidate. For a withdrawal, this is the candidate.
+    authority: String,
+    #[schema(format = DateTime)]
+    at: String,
+    /// The index of the log entry that records the removal's digest. Missing until the voting begins.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    index: Option<i64>,
+}
+
+impl From<&polls::RemovedCandidate> for RemovedCandidateView {
+    fn from(removed: &polls::RemovedCandidate) -> Self {
+        let Strike { candidate, name, cause, reason, authority, .. } = removed.strike.clone();
+        Self { candidate, name, cause, reason, authority, at: to_rfc3339(removed.at), index: removed.log_index }
+    }
+}
+
+/// The public data of a poll.
+#[derive(Serialize, ToSchema)]
+#[schema(as = PollStands)]
+pub struct PollSummary {
+    /// The poll's id: 22 Base58 characters. It is also used in links.
+    pub id: String,
+    /// The community's id.
+    community: String,
+    title: String,
+    text: String,
+    /// If this is a re-vote, the id of the poll that ended in a tie.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    revote_of: Option<String>,
+    /// If this is a run-off, the id of the first round.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    follows: Option<String>,
+    /// The id of this poll's run-off, unless that is cancelled. Visitors see it once the run-off is public.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    run_off: Option<String>,
+    /// The buildings and stairs that decide alone. Missing if the whole estate decides.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    extent: Vec<ExtentPart>,
+    /// The annexes of the whole poll.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    annexes: Vec<Annex>,
+    /// The seed of the lot that ordered the offers: the poll's id and the millisecond of the announcement. Offers are sorted by
+    /// the SHA-256 of `yepiao/draw/v1|SEED|NAME`. Missing before the announcement, or if there are no offers.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    offer_seed: Option<String>,
+    /// The questions in ballot order. They cannot change after the announcement.
+    items: Vec<PollItem>,
+    /// Who convenes the meeting and signs its notices.
+    convener: Convener,
+    /// The role that runs the poll in the name of a convener for whom it does not speak (代录).
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    relayed_by: Option<Enterer>,
+    /// The id of the poll whose arrangements this one took over.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    began_from: Option<String>,
+    state: Phase,
+    state_name: BilingualText,
+    /// Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    decided_nothing: bool,
+    /// The round number, starting at 1. It increases when the poll returns to an earlier state or a list is published again.
+    round: u32,
+    rules: RuleSetSummary,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    roll: Option<PublishedRoll>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    candidates: Option<PublishedCandidates>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    meeting: Option<AnnouncedMeeting>,
+    /// Legal periods that have begun.
+    periods: Vec<PeriodView>,
+    /// Legal periods that the chair overrode.
+    overrides: Vec<OverrideView>,
+    /// Missed deadlines.
+    late: Vec<MissedDeadlineView>,
+    /// Candidates removed after the announcement. They stay on the ballot but get no seat.
+    struck: Vec<RemovedCandidateView>,
+    /// The reason why the poll was cancelled.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    cancelled: Option<String>,
+    /// The contact person whom owners can ask for help. Missing until it is set.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    contact: Option<PollContact>,
+    #[schema(format = DateTime)]
+    created_at: String,
+}
+
+fn period_view(poll: &polls::Poll, dates: PeriodDates) -> PeriodView {
+    let waits_for_notice = poll.notices().get(&dates.period) == Some(&NoticeRecord::Incomplete);
+    let ends = dates.ends.ok().filter(|_| !waits_for_notice);
+    let lacks_holidays_of = match dates.ends {
+        Err(CalendarFault::NoTable(year)) => Some(year),
+        Ok(_) | Err(CalendarFault::OutOfRange) => None,
+    };
+    PeriodView {
+        period: dates.period,
+        name: dates.period.names().into(),
+        began: to_rfc3339(dates.began),
+        last_day: ends.map(|(day, _)| day.to_string()),
+        ends: ends.map(|(_, end)| to_rfc3339(end)),
+        waits_for_notice,
+        lacks_photos: poll.lacks_photos(dates.period),
+        lacks_holidays_of,
+    }
+}
+
+impl From<&polls::Poll> for PollSummary {
+    fn from(poll: &polls::Poll) -> Self {
+        let (row, course, rules) = (&poll.row, &poll.course, poll.rules.rules());
+        let to_meeting = |meeting: yepiao_assembly::course::Announcement| AnnouncedMeeting {
+            package: meeting.package.to_string(),
+            announced_at: to_rfc3339(meeting.at),
+            opens: to_rfc3339(meeting.opens),
+            closes: to_rfc3339(course.ends().unwrap_or(meeting.closes)),
+        };
+        let overrides = course.overrides().iter().map(|entry| OverrideView {
+            period: entry.period,
+            due: entry.due.map(to_rfc3339),
+            at: to_rfc3339(entry.at),
+            reason: entry.reason.clone(),
+        });
+        let late = course.late().iter().map(|late| MissedDeadlineView {
+            period: late.period,
+            due: to_rfc3339(late.due),
+            at: to_rfc3339(late.at),
+        });
+        Self {
+            id: row.id.clone(),
+            community: row.community_id.clone(),
+            title: row.title.clone(),
+            text: row.text.clone(),
+            revote_of: poll.revote_of.clone(),
+            follows: poll.follows.clone(),
+            run_off: poll.run_off.as_ref().filter(|run_off| run_off.is_public).map(|run_off| run_off.id.clone()),
+            extent: convert_all(&poll.extent),
+            annexes: convert_all(&poll.annexes),
+            offer_seed: poll.offer_seed(),
+            items: poll.items.iter().map(item_view).collect(),
+            convener: poll.origin.convener,
+            relayed_by: poll.relayed_by(),
+            began_from: poll.origin.previous_poll_id.clone(),
+            state: course.phase(),
+            state_name: course.phase().names().into(),
+            decided_nothing: poll.has_decided_nothing(),
+            round: course.version(),
+            rules: RuleSetSummary { id: rules.id.clone(), name: rules.name.clone(), digest: poll.rules.digest().to_string() },
+            roll: course.roll().map(|roll| PublishedRoll {
+                digest: roll.digest.to_string(),
+                masked_digest: row.masked_digest.clone(),
+                published_at: to_rfc3339(roll.at),
+            }),
+            candidates: course
+                .candidates()
+                .map(|list| PublishedCandidates { digest: list.digest.to_string(), published_at: to_rfc3339(list.at) }),
+            meeting: course.announced().map(to_meeting),
+            periods: poll.timetable().into_iter().map(|dates| period_view(poll, dates)).collect(),
+            overrides: overrides.collect(),
+            late: late.collect(),
+            struck: poll.removed_candidates.iter().map(RemovedCandidateView::from).collect(),
+            cancelled: course.cancelled().map(str::to_owned),
+            contact: poll.contact.as_ref().map(PollContact::from),
+            created_at: to_rfc3339(row.created_at),
+        }
+    }
+}
+
+/// A warning about something that is allowed but should be checked before printing.
+#[derive(Serialize, ToSchema)]
+#[schema(as = WarningShown)]
+pub struct WarningView {
+    /// The kind of warning: `unreachable`, `fewer_than_seats` or `no_choice`.
+    code: &'static str,
+    words: BilingualText,
+}
+
+impl From<Warning> for WarningView {
+    fn from(warning: Warning) -> Self {
+        let messages = [warning.words(Language::Chinese), warning.words(Language::English)];
+        Self { code: warning.code(), words: messages.into() }
+    }
+}
+
+/// A poll as shown to staff.
+#[derive(Serialize, ToSchema)]
+pub struct Poll {
+    #[serde(flatten)]
+    stands: PollSummary,
+    /// The current version. Put it in quotation marks when you send it in `If-Match`.
+    version: i64,
+    /// Warnings to check before anything is printed.
+    warnings: Vec<WarningView>,
+}
+
+impl From<&polls::Poll> for Poll {
+    fn from(poll: &polls::Poll) -> Self {
+        let warnings = poll.warnings().into_iter().map(WarningView::from).collect();
+        let run_off = poll.run_off.as_ref().map(|run_off| run_off.id.clone());
+        Self { stands: PollSummary { run_off, ..poll.into() }, version: poll.row.version, warnings }
+    }
+}
+
+/// A poll as shown to visitors.
+#[derive(Serialize, ToSchema)]
+pub struct PublicPoll {
+    #[serde(flatten)]
+    stands: PollSummary,
+    /// The name by which the community is commonly known.
+    community_name: String,
+    /// Whether the poll belongs to a rehearsal. Its community then has no public page.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    rehearsal: bool,
+    /// Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    never_began: bool,
+    /// Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    start_delayed: bool,
+    /// After a late notice: the day after its period, on which the chair can begin the voting.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    expected_start: Option<String>,
+    /// The id of the later public poll that asks again what this one left undecided.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    repeated_by: Option<String>,
+    /// Whether the roll has corrections that are currently public.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    roll_corrected: bool,
+    /// How many voters get their codes at a phone number that the staff changed or first gave in the 90 days before the roll was
+    /// frozen. Missing if there are none.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    changed_phones: Option<i64>,
+    /// Entries that were lost when the log was restored from a backup. Anyone who voted in the lost period has to vote again.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    losses: Vec<LostEntries>,
+    /// How many receipts for lost ballots were submitted. Missing if there are none.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    lost_receipts: Option<u64>,
+    // This field has no doc comment, because one would make the generated schema both a string and an object.
+    #[schema(inline)]
+    record_access: RecordAccess,
+    /// The time until which the record is public. Missing until the poll is final or cancelled.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    record_public_until: Option<String>,
+    /// Lists every time the log was restored from a backup or a standby, even if no loss is known. Anyone who voted after `since`
+    /// should check their ballot.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    restorations: Vec<LogRestoration>,
+    /// The nomination deadline that was announced to owners. Present only in the state `nominating`. Even after this deadline,
+    /// nominations are accepted until the candidates are published.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    nomination_ends: Option<String>,
+    /// Whether owners can ask for a new slip or a paper ballot: from the making of the slips until the voting ends.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    takes_requests: bool,
+    /// Whether owners who are away can ask for their slip by SMS.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    slip_by_sms: bool,
+}
+
+/// A restore of the public log from a backup or standby.
+#[derive(Serialize, ToSchema)]
+pub struct LogRestoration {
+    /// The number of entries in the restored log.
+    entries: i64,
+    /// The time of the last restored entry. Missing if the restored log was empty.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    since: Option<String>,
+    /// When the log was resumed; missing while it is paused.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    resumed_at: Option<String>,
+}
+
+/// Who can download a record: anybody, the estate's staff and owners, or nobody.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum RecordAccess {
+    Public,
+    Restricted,
+    Erased,
+}
+
+/// Entries that were lost from the public log.
+#[derive(Serialize, ToSchema)]
+pub struct LostEntries {
+    /// The zero-based index of the entry that records the loss.
+    index: u64,
+    /// The number of lost entries.
+    entries: u64,
+    /// The time of the last entry before the loss. Missing if the whole log was lost.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    since: Option<String>,
+}
+
+impl PublicPoll {
+    /// Builds the view from the poll, its community and the entries that were lost from its log.
+    pub fn new(
+        poll: &polls::Poll,
+        community: &yepiao_store::accounts::community::Community,
+        losses: &[(Loss, Option<i64>)],
+        lost_receipts: u64,
+        (audience, public_until): (Audience, Option<i64>),
+    ) -> Self {
+        let to_lost_entries = |(loss, since): &(Loss, Option<i64>)| LostEntries {
+            index: loss.index,
+            entries: loss.size.saturating_sub(loss.kept),
+            since: since.map(to_rfc3339),
+        };
+        Self {
+            stands: poll.into(),
+            community_name: community.name.clone(),
+            losses: losses.iter().map(to_lost_entries).collect(),
+            lost_receipts: (lost_receipts > 0).then_some(lost_receipts),
+            restorations: Vec::new(),
+            nomination_ends: None,
+            rehearsal: community.rehearsal_of.is_some(),
+            never_began: false,
+            start_delayed: false,
+            expected_start: None,
+            repeated_by: None,
+            takes_requests: false,
+            slip_by_sms: false,
+            roll_corrected: false,
+            changed_phones: None,
+            record_access: match audience {
+                Audience::Public => RecordAccess::Public,
+                Audience::StaffAndOwners => RecordAccess::Restricted,
+                Audience::Nobody => RecordAccess::Erased,
+            },
+            record_public_until: public_until.map(to_rfc3339),
+        }
+    }
+
+    /// Adds the deadline for nominations.
+    pub fn with_nomination_end(self, end: Option<i64>) -> Self {
+        Self { nomination_ends: end.map(to_rfc3339), ..self }
+    }
+
+    pub fn with_offer(self, offer: yepiao_flows::voting::casting::requests::Offer) -> Self {
+        Self { takes_requests: offer.takes_requests, slip_by_sms: offer.has_slip_by_sms, ..self }
+    }
+
+    /// Sets whether the voting's start is delayed, and whether its time has passed without its opening.
+    pub fn with_delay(self, poll: &polls::Poll, now: i64) -> Self {
+        let expected_start = poll.find_expected_start(now).map(|day| day.to_string());
+        Self { never_began: poll.has_lapsed(now), start_delayed: poll.is_start_delayed(now), expected_start, ..self }
+    }
+
+    pub fn with_repeat(self, repeated_by: Option<String>) -> Self {
+        Self { repeated_by, ..self }
+    }
+
+    /// Sets whether the roll has public corrections.
+    pub fn with_roll_corrected(self, roll_corrected: bool) -> Self {
+        Self { roll_corrected, ..self }
+    }
+
+    /// Sets how many voters were frozen with a phone number that the staff had changed.
+    pub fn with_changed_phones(self, count: i64) -> Self {
+        Self { changed_phones: (count > 0).then_some(count), ..self }
+    }
+
+    /// Adds one entry for each time that the poll's log was restored from a backup or a standby.
+    pub fn with_restorations(self, rows: &[yepiao_store::voting::restoration::RestoredLog]) -> Self {
+        let restorations = rows.iter().map(|row| LogRestoration {
+            entries: row.kept,
+            since: row.kept_until.map(to_rfc3339),
+            resumed_at: row.confirmed_at.map(to_rfc3339),
+        });
+        Self { restorations: restorations.collect(), ..self }
+    }
+}
+
+/// The preparatory group's contact details for owners. They are public: printed on slips and shown on the owners' page.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PollContact {
+    /// The contact's name.
+    #[schema(min_length = 1, max_length = 19, example = "王书记")]
+    name: String,
+    /// The phone number. It may contain digits, spaces, `-` and `+`.
+    #[schema(min_length = 5, max_length = 19, example = "0431-88880000")]
+    phone: String,
+    /// The office's address, where paper ballots are also available.
+    #[schema(min_length = 1, max_length = 40, example = "社区服务站")]
+    place: String,
+    /// Opening hours.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 40, nullable = false, example = "每天9点到17点")]
+    hours: Option<String>,
+    /// The locations of the ballot boxes.
+    #[serde(default)]
+    #[schema(max_items = 4, example = json!(["社区服务站", "3栋门厅"]))]
+    boxes: Vec<String>,
+}
+
+impl From<&Contact> for PollContact {
+    fn from(contact: &Contact) -> Self {
+        let Contact { name, phone, place, hours, boxes } = contact.clone();
+        Self { name, phone, place, hours, boxes }
+    }
+}
+
+impl From<PollContact> for Contact {
+    fn from(contact: PollContact) -> Self {
+        let PollContact { name, phone, place, hours, boxes } = contact;
+        Self { name, phone, place, hours, boxes }
+    }
+}
+
+/// Builds the response that contains a poll and its version.
+pub fn poll_reply(status: u16, poll: &polls::Poll) -> Result<Reply> {
+    Ok(reply::with_version(reply::json(status, &Poll::from(poll))?, poll.row.version))
+}

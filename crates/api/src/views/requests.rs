@@ -1,0 +1,55 @@
+//! A request for a slip or a paper ballot, as its owner sees it.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_flows::voting::casting::request_states::{RequestProgress, RequestState};
+use yepiao_flows::voting::casting::requests::Way;
+
+use crate::to_rfc3339;
+
+/// What became of a request for a slip or a paper ballot. Nothing in it depends on whether the home has voted.
+#[derive(Serialize, ToSchema)]
+pub struct OwnRequest {
+    /// The poll's id.
+    poll: String,
+    way: Way,
+    state: RequestState,
+    #[schema(format = DateTime)]
+    since: String,
+    /// By when the staff are to come or to call. Only in the states `waiting` and `ready`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    due: Option<String>,
+    /// When the newest paper ballot was handed over or posted. Only for the owner who is signed in, in the state `delivered`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    issued_at: Option<String>,
+    /// Whether the voting has ended or was cancelled.
+    voting_over: bool,
+    /// The name of the canvasser who will come. Missing if the building has none, or if no visit is pending.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    canvasser: Option<String>,
+    /// The name of the poll's contact.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    contact_name: Option<String>,
+    /// The phone number of the poll's contact.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    contact_phone: Option<String>,
+}
+
+impl From<RequestProgress> for OwnRequest {
+    fn from(progress: RequestProgress) -> Self {
+        let RequestProgress { poll, way, state, requested_at, due_at, issued_at, is_voting_over, canvasser, contact } = progress;
+        let (contact_name, contact_phone) = contact.unzip();
+        Self {
+            poll,
+            way,
+            state,
+            since: to_rfc3339(requested_at),
+            due: due_at.map(to_rfc3339),
+            issued_at: issued_at.map(to_rfc3339),
+            voting_over: is_voting_over,
+            canvasser,
+            contact_name,
+            contact_phone,
+        }
+    }
+}

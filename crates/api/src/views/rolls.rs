@@ -1,0 +1,196 @@
+//! The units and voters of a roll, as shown to the public.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_election::roll::{self, Change, Facet, MaskedUnit, MaskedVoter, UnitAddress, UnitUse};
+use yepiao_election::weight::Weight;
+
+use crate::http::page::{PageQuery, parse_cursor_key};
+use crate::http::problem::Code;
+
+/// The address of a unit.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Unit {
+    /// The building (楼栋).
+    #[serde(default)]
+    #[schema(max_length = 40, example = "3栋")]
+    pub(super) building: String,
+    /// The stairwell (单元). Empty if there is none.
+    #[serde(default)]
+    #[schema(max_length = 40, example = "2单元")]
+    pub(super) stair: String,
+    /// The room number (房号).
+    #[schema(min_length = 1, max_length = 40, example = "501室")]
+    pub(super) room: String,
+}
+
+impl From<Unit> for UnitAddress {
+    fn from(Unit { building, stair, room }: Unit) -> Self {
+        Self { building, stair, room }
+    }
+}
+
+/// The address of a unit.
+#[derive(Clone, Serialize, ToSchema)]
+pub struct Address {
+    /// The building (楼栋).
+    building: String,
+    /// The stairwell (单元). Empty if there is none.
+    stair: String,
+    /// The room number (房号).
+    room: String,
+}
+
+impl From<UnitAddress> for Address {
+    fn from(unit: UnitAddress) -> Self {
+        Self { building: unit.building, stair: unit.stair, room: unit.room }
+    }
+}
+
+/// A number of people and the total area that they own.
+#[derive(Clone, Copy, Serialize, ToSchema)]
+pub struct Weights {
+    people: u64,
+    /// Area in 0.01 m².
+    area_centi_m2: u64,
+}
+
+impl From<Weight> for Weights {
+    fn from(weight: Weight) -> Self {
+        Self { people: weight.people, area_centi_m2: weight.area }
+    }
+}
+
+/// The string that serde writes for an enum value.
+pub fn serde_name(value: impl Serialize) -> String {
+    serde_json::to_value(value).ok().and_then(|value| value.as_str().map(str::to_owned)).unwrap_or_default()
+}
+
+/// A voter as shown on the public roll.
+#[derive(Serialize, ToSchema)]
+pub struct RollVoter {
+    /// The voter's number on the roll, starting at 1. Voters are ordered by their first unit.
+    number: u32,
+    /// The masked name, such as `王**`. Multiple names are joined with `、`.
+    name: String,
+    area_centi_m2: u64,
+    units: Vec<RollVoterUnit>,
+}
+
+/// A unit of a voter.
+#[derive(Serialize, ToSchema)]
+struct RollVoterUnit {
+    #[serde(flatten)]
+    unit: Address,
+    #[serde(rename = "use")]
+    purpose: UnitUse,
+    area_centi_m2: u64,
+    /// Whether the unit's area counts towards the voter's weight.
+    counts: bool,
+    /// Whether the unit was added or corrected after the roll was published. This field appears only on the public roll.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    corrected: bool,
+}
+
+impl From<MaskedVoter> for RollVoter {
+    fn from(voter: MaskedVoter) -> Self {
+        Self::with_corrections(voter, &[])
+    }
+}
+
+impl RollVoter {
+    /// Builds the view of a voter and marks the units that were corrected.
+    pub fn with_corrections(voter: MaskedVoter, corrections: &[Change]) -> Self {
+        let unit = |unit: MaskedUnit| RollVoterUnit {
+            corrected: corrections.iter().any(|change| change.address == unit.address),
+            unit: unit.address.into(),
+            purpose: unit.purpose,
+            area_centi_m2: unit.area,
+            counts: unit.counts,
+        };
+        let units = voter.units.into_iter().map(unit).collect();
+        Self { number: voter.number, name: voter.name, area_centi_m2: voter.area, units }
+    }
+}
+
+/// How a unit changed between two versions of the roll.
+#[derive(Serialize, ToSchema)]
+pub struct RollChange {
+    #[serde(flatten)]
+    unit: Address,
+    /// The unit before the change. Missing if the unit was added.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    before: Option<PublicUnit>,
+    /// The unit after the change. Missing if the unit was removed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    after: Option<PublicUnit>,
+    /// The names of the unit's properties that changed.
+    facets: Vec<Facet>,
+}
+
+/// A unit as shown on the public roll.
+#[derive(Serialize, ToSchema)]
+#[schema(as = UnitShown)]
+struct PublicUnit {
+    #[serde(rename = "use")]
+    purpose: UnitUse,
+    area_centi_m2: u64,
+    /// The masked names of the unit's right holders.
+    name: String,
+}
+
+impl From<Change> for RollChange {
+    fn from(change: Change) -> Self {
+        let to_view = |unit: roll::Shown| PublicUnit { purpose: unit.purpose, area_centi_m2: unit.area, name: unit.name };
+        Self {
+            unit: change.address.into(),
+            before: change.before.map(to_view),
+            after: change.after.map(to_view),
+            facets: change.facets.into_iter().collect(),
+        }
+    }
+}
+
+/// Query parameters for filtering a list of voters.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+pub struct VotersQuery {
+    /// The unit's building (楼栋), written in any format.
+    #[serde(default)]
+    building: String,
+    /// The unit's stairwell (单元).
+    #[serde(default)]
+    stair: String,
+    /// The unit's room number (房号), or its whole address. If omitted, all voters are listed.
+    #[serde(default)]
+    room: String,
+    /// The `next` value from the previous page. Omit it for the first page.
+    #[param(max_length = 4000)]
+    cursor: Option<String>,
+    /// Maximum number of items on the page: 1 to 200, by default 50.
+    #[param(value_type = Option<i64>, minimum = 1, maximum = 200)]
+    limit: Option<String>,
+}
+
+/// A parsed [`VotersQuery`].
+pub struct VotersFilter {
+    /// Number of rows to read.
+    pub limit: i64,
+    /// The page starts after this voter number.
+    pub after_number: u32,
+    /// If set, only the voters of this unit are returned. The address is not normalised yet.
+    pub unit: Option<UnitAddress>,
+}
+
+impl VotersQuery {
+    pub fn parse(&self) -> Result<VotersFilter, Code> {
+        let page = PageQuery::new(self.cursor.clone(), self.limit.clone());
+        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let after = parse_cursor_key(&after, 0)?;
+        let unit = UnitAddress { building: self.building.clone(), stair: self.stair.clone(), room: self.room.clone() };
+        Ok(VotersFilter { limit, after_number: after, unit: (!self.room.trim().is_empty()).then_some(unit) })
+    }
+}

@@ -1,0 +1,26 @@
+//! A code that was sent to a member of the staff.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+use yepiao_flows::owners::codes::staff::IssuedCode;
+
+use crate::to_rfc3339;
+
+/// A code that is on its way by SMS.
+#[derive(Serialize, ToSchema)]
+pub struct StaffCodeSent {
+    /// The last four digits of the number that gets it.
+    phone_end: String,
+    #[schema(format = DateTime)]
+    expires_at: String,
+    /// When another one can be asked for.
+    #[schema(format = DateTime)]
+    resend_at: String,
+}
+
+impl From<IssuedCode> for StaffCodeSent {
+    fn from(code: IssuedCode) -> Self {
+        let phone_end = code.phone.chars().skip(code.phone.chars().count().saturating_sub(4)).collect();
+        Self { phone_end, expires_at: to_rfc3339(code.expires_at), resend_at: to_rfc3339(code.resend_at) }
+    }
+}

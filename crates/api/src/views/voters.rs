@@ -1,0 +1,182 @@
+//! API types that show an owner's claims, slip and paper ballots to the staff.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::owners::claims::find_due_day;
+use yepiao_flows::voting::opening::deliveries::{DeliveryRecord, SlipSummary, State as SlipState};
+use yepiao_flows::voting::opening::voters::VoterFilter;
+use yepiao_flows::voting::paper::{PaperState, PaperSummary};
+use yepiao_store::owners::claim;
+use yepiao_store::owners::claim::{Basis, ClaimStatus, RejectionReason};
+use yepiao_store::voting::paper::InvalidReason;
+use yepiao_store::voting::slip_delivery::{CorrectionReason, DeliveryMethod};
+
+use crate::state::clock::to_rfc3339;
+use crate::views::rolls::{Address, Unit};
+
+/// A claim without personal data.
+#[derive(Serialize, ToSchema)]
+pub struct Claim {
+    id: String,
+    /// The reference number that was given to the claimant.
+    number: String,
+    state: ClaimStatus,
+    unit: Unit,
+    basis: Basis,
+    /// Whether it asks for nothing but another phone number.
+    is_phone_change: bool,
+    /// The day by which the claimant was promised an answer. Only a waiting change of number has one.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    due_on: Option<String>,
+    #[schema(format = DateTime)]
+    created_at: String,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    decided_at: Option<String>,
+    /// The reason for a rejection.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    reason: Option<RejectionReason>,
+    /// The version of the roll that contains the confirmed claim.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    roll: Option<String>,
+    /// The current version. Put it in quotation marks when you send it in `If-Match`.
+    version: i64,
+}
+
+impl From<claim::Claim> for Claim {
+    fn from(row: claim::Claim) -> Self {
+        Self {
+            due_on: find_due_day(&row).map(|day| day.to_string()),
+            is_phone_change: row.is_phone_change,
+            id: row.id,
+            number: row.number,
+            state: row.state,
+            unit: Unit { building: row.building, stair: row.stair, room: row.room },
+            basis: row.basis,
+            created_at: to_rfc3339(row.created_at),
+            decided_at: row.decided_at.map(to_rfc3339),
+            reason: row.reason,
+            roll: row.roll_id,
+            version: row.version,
+        }
+    }
+}
+
+/// A voter with the state of their slip.
+#[derive(Serialize, ToSchema)]
+#[schema(as = SlipListed)]
+pub struct SlipListItem {
+    /// The voter's number on the roll.
+    number: i64,
+    building: String,
+    stair: String,
+    room: String,
+    /// The parts of `room`.
+    address: Address,
+    /// Masked name.
+    name: String,
+    /// `waiting` (not delivered yet), `handed_over`, `sent` (by SMS), `not_sent` (the SMS failed) or `void` (and not replaced).
+    state: SlipState,
+    /// All delivery records of this voter, including earlier slips and records marked as wrong.
+    deliveries: Vec<DeliveryListItem>,
+}
+
+/// A delivery record.
+#[derive(Serialize, ToSchema)]
+#[schema(as = DeliveryListed)]
+struct DeliveryListItem {
+    id: String,
+    #[schema(schema_with = yepiao_enums::schema::words::<DeliveryMethod>)]
+    how: DeliveryMethod,
+    /// The account that delivered the slip.
+    handed_by: String,
+    #[schema(format = DateTime)]
+    handed_at: String,
+    /// The account that recorded the delivery.
+    recorded_by: String,
+    #[schema(format = DateTime)]
+    recorded_at: String,
+    /// Whether the delivered slip is the voter's currently valid one.
+    current: bool,
+    /// Why the record is wrong: `came_back`, `other_slip`, `other_person` or `other`. Missing if it is correct.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(schema_with = yepiao_enums::schema::words::<CorrectionReason>)]
+    taken_back: Option<CorrectionReason>,
+}
+
+impl From<DeliveryRecord> for DeliveryListItem {
+    fn from(DeliveryRecord { row, is_for_valid_slip, retraction_reason }: DeliveryRecord) -> Self {
+        Self {
+            id: row.id,
+            how: row.how,
+            handed_by: row.handed_by,
+            handed_at: to_rfc3339(row.handed_at),
+            recorded_by: row.recorded_by,
+            recorded_at: to_rfc3339(row.recorded_at),
+            current: is_for_valid_slip,
+            taken_back: retraction_reason,
+        }
+    }
+}
+
+impl From<SlipSummary> for SlipListItem {
+    fn from(SlipSummary { number, unit, name, state, records, .. }: SlipSummary) -> Self {
+        let (room, deliveries) = (unit.to_string(), records.into_iter().map(DeliveryListItem::from).collect());
+        let address = unit.clone().into();
+        Self { number, building: unit.building, stair: unit.stair, room, address, name, state, deliveries }
+    }
+}
+
+/// A paper ballot and its state.
+#[derive(Serialize, ToSchema)]
+#[schema(as = PaperListed)]
+pub struct PaperListItem {
+    /// The serial on the envelope: `ABCD-EFGH`.
+    serial: String,
+    /// The voter's number on the roll.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    number: Option<i64>,
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    room: Option<String>,
+    /// The parts of `room`.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    address: Option<Address>,
+    state: PaperState,
+    /// Why the paper ballot is invalid.
+    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    because: Option<InvalidReason>,
+}
+
+impl From<PaperSummary> for PaperListItem {
+    fn from(summary: PaperSummary) -> Self {
+        let (number, unit) = summary.voter.unzip();
+        Self {
+            serial: summary.serial,
+            number,
+            room: unit.as_ref().map(ToString::to_string),
+            address: unit.map(Address::from),
+            state: summary.state,
+            because: summary.reason,
+        }
+    }
+}
+
+/// A filter for voters. If no condition is set, it matches all voters.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = VotersAsked)]
+pub struct VoterQuery {
+    #[schema(max_length = 40, nullable = false)]
+    building: Option<String>,
+    #[schema(max_length = 40, nullable = false)]
+    stair: Option<String>,
+    /// A voter's number on the roll.
+    #[schema(nullable = false)]
+    number: Option<i64>,
+}
+
+impl From<VoterQuery> for VoterFilter {
+    fn from(filter: VoterQuery) -> Self {
+        let VoterQuery { building, stair, number } = filter;
+        Self { building, stair, number }
+    }
+}

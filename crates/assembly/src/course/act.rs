@@ -1,0 +1,206 @@
+//! The actions on a poll, with the evidence that each needs.
+
+use yepiao_crypto::hash::Digest;
+use yepiao_election::json::JsonFault;
+use yepiao_election::log::opening::Opening;
+use yepiao_election::package::{Agenda, AgendaFault, Package, PackageFault};
+use yepiao_election::rules::RuleSet;
+
+use super::Phase;
+use crate::role::Role;
+
+/// Who performs an action.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Actor {
+    /// A person, by office.
+    Person(Role),
+    /// The service itself, at a scheduled time.
+    Schedule,
+}
+
+/// One action on a poll, with who performs it and when.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Act {
+    /// Who.
+    pub by: Actor,
+    /// When, UTC milliseconds; not before the previous action.
+    pub at: i64,
+    /// What.
+    pub action: Action,
+    /// The reason for not waiting for a legal period. Becomes public. `None`: the period has to be waited for.
+    pub override_reason: Option<String>,
+}
+
+/// An action on a poll. Digests are SHA-256.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Action {
+    /// 名册公示: the roll is published, or a corrected one in its place.
+    PublishRoll {
+        /// Of the roll with its salt (`Roll::digest`).
+        roll: Digest,
+        /// Rows that still wait for a decision.
+        waiting_rows: u32,
+    },
+    /// 报名: owners may put themselves forward.
+    OpenNomination {
+        /// To the roll.
+        objections: Objections,
+    },
+    /// 候选人公示: the candidates are published in their order, or changed ones in their place.
+    PublishCandidates {
+        /// Of the candidates ([`candidates_digest`](yepiao_election::package::candidates_digest)).
+        candidates: Digest,
+        /// How many.
+        count: u32,
+        /// Nominations that are not decided.
+        undecided: u32,
+    },
+    /// 会议公告.
+    Announce {
+        /// The announced package.
+        package: CheckedPackage,
+        /// The roll that is frozen for it.
+        frozen_roll: Option<Digest>,
+        /// To the roll or the candidates.
+        objections: Objections,
+        /// When the voting begins, UTC milliseconds.
+        opens: i64,
+        /// When it ends, UTC milliseconds.
+        closes: i64,
+    },
+    /// 投票开始.
+    Open {
+        /// Keys, credentials and lists, as the opening binds them.
+        opening: Option<OpeningSummary>,
+        /// Since when the notice of the meeting has hung at all required places, UTC milliseconds
+        /// ([`hung`](crate::notice::posting::hung)); `None`: it does not.
+        notice_since: Option<i64>,
+    },
+    /// 延期.
+    Extend {
+        /// The new end, UTC milliseconds.
+        until: i64,
+    },
+    /// 截止.
+    Close,
+    /// 计票: both sums are opened and the record is sound.
+    Count {
+        /// Whether the sheet of the paper ballots is logged.
+        sheet_logged: bool,
+        /// Whether the audit of the whole record found no fault.
+        audit_passed: bool,
+        /// Of the certificate.
+        certificate: Digest,
+    },
+    /// 结果公示.
+    PublishResult {
+        /// Of the certificate in the notice.
+        certificate: Digest,
+    },
+    /// 生效.
+    MakeFinal {
+        /// To the result or the voting.
+        objections: Objections,
+    },
+    /// 备案.
+    File,
+    /// Back to an earlier state before `announced`.
+    GoBack {
+        /// Which.
+        to: Phase,
+        /// Why.
+        reason: String,
+    },
+    /// 取消.
+    Cancel {
+        /// Why.
+        reason: String,
+    },
+}
+
+impl Action {
+    /// The stable word.
+    pub const fn word(&self) -> &'static str {
+        match self {
+            Self::PublishRoll { .. } => "publish_roll",
+            Self::OpenNomination { .. } => "open_nomination",
+            Self::PublishCandidates { .. } => "publish_candidates",
+            Self::Announce { .. } => "announce",
+            Self::Open { .. } => "open",
+            Self::Extend { .. } => "extend",
+            Self::Close => "close",
+            Self::Count { .. } => "count",
+            Self::PublishResult { .. } => "publish_result",
+            Self::MakeFinal { .. } => "make_final",
+            Self::File => "file",
+            Self::GoBack { .. } => "go_back",
+            Self::Cancel { .. } => "cancel",
+        }
+    }
+
+    /// The reason, for actions that need one.
+    pub fn reason(&self) -> Option<&str> {
+        match self {
+            Self::GoBack { reason, .. } | Self::Cancel { reason } => Some(reason),
+            _ => None,
+        }
+    }
+}
+
+/// Objections that have to be answered first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct Objections {
+    /// Without an answer.
+    pub unanswered: u32,
+}
+
+/// Digests of a package that was checked under its rule set.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct CheckedPackage {
+    pub(super) digest: Digest,
+    pub(super) roll: Digest,
+    pub(super) rules: Digest,
+    pub(super) candidates: Option<Digest>,
+}
+
+impl CheckedPackage {
+    /// Checks the package alone and under the rules.
+    pub fn of(package: &Package, rules: &RuleSet) -> Result<Self, PackageFault> {
+        // An agenda may also have version 2, so the package is checked as what it is first.
+        package.check_rules(rules)?;
+        package.check()?;
+        Ok(Self::from_agenda(&package.into(), rules)?)
+    }
+
+    /// Like [`Self::of`], for a package of either version.
+    pub fn from_agenda(package: &Agenda, rules: &RuleSet) -> Result<Self, AgendaFault> {
+        package.check_rules(rules)?;
+        Ok(Self { digest: package.digest()?, roll: package.roll, rules: package.rules, candidates: package.candidates_digest()? })
+    }
+}
+
+/// The digests and times that an opening fixes. `Opening::faults` checked before that it fits election, trustees and lists.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct OpeningSummary {
+    pub(super) digest: Digest,
+    pub(super) package: Digest,
+    pub(super) roll: Digest,
+    pub(super) rules: Digest,
+    pub(super) closes: i64,
+    pub(super) extend_until: Option<i64>,
+}
+
+impl OpeningSummary {
+    /// Takes them from an opening. Times beyond the calendar become the last one, which no announcement has.
+    pub fn of(opening: &Opening) -> Result<Self, JsonFault> {
+        let time = |ms: u64| i64::try_from(ms).unwrap_or(i64::MAX);
+        Ok(Self {
+            digest: opening.digest()?,
+            package: opening.package,
+            roll: opening.roll,
+            rules: opening.rules,
+            closes: time(opening.closing.at),
+            extend_until: opening.closing.extend_until.map(time),
+        })
+    }
+}

@@ -1,0 +1,271 @@
+//! The course of a poll: its states, the transitions between them, and the legal periods.
+//!
+//! Why a pure function: [`Course::apply`] takes who acts, when and with which evidence, and returns the next course or one
+//! refusal with its code. It has no clock and reads nothing else, so the same rules decide in the service, in a test and in
+//! court. The evidence for an action is a value that can only be made from the checked document ([`CheckedPackage`],
+//! [`OpeningSummary`]).
+//!
+//! Legal periods are local days of the rule set (民法典 200-204, [`yepiao_election::rules::Calendar`]). Before the end of a period
+//! the chair may continue only with a reason for this period, which is public ([`Course::overrides`]). A period whose notice
+//! hangs on boards begins when it hangs at the last of them ([`PeriodEvidence`]). An action after its time limit is not refused,
+//! because then it could never be done: it is recorded as late ([`Course::late`]).
+
+mod act;
+mod beginning;
+mod evidence;
+mod guard;
+mod obstacle;
+mod phase;
+mod refusal;
+mod timetable;
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+
+pub use act::{Act, Action, Actor, CheckedPackage, Objections, OpeningSummary};
+pub use evidence::{NoticeRecord, NoticeRecords, PeriodEvidence};
+pub use obstacle::{Obstacle, Outlook};
+pub use phase::Phase;
+pub use refusal::CourseRefusal;
+use serde::{Deserialize, Serialize};
+pub use timetable::PeriodDates;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::rules::RuleSet;
+
+/// A published document and the time of its publication, UTC milliseconds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Publication {
+    /// SHA-256 of the document.
+    pub digest: Digest,
+    /// When.
+    pub at: i64,
+}
+
+/// The announced meeting. Times in UTC milliseconds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Announcement {
+    /// SHA-256 of `package.json`.
+    pub package: Digest,
+    /// When it was announced.
+    pub at: i64,
+    /// When the voting begins.
+    pub opens: i64,
+    /// When it ends: from this moment on it is too late.
+    pub closes: i64,
+}
+
+/// The one extension. Times in UTC milliseconds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct VotingExtension {
+    /// When it was announced.
+    pub at: i64,
+    /// The new end.
+    pub until: i64,
+}
+
+/// A legal period of the rule set.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum LegalPeriod {
+    /// `roll_publish_days`: 名册公示期.
+    Roll,
+    /// `candidate_publish_days`: 候选人公示期.
+    Candidates,
+    /// `notice_days`: 会议公告期 (物业管理条例 14).
+    Notice,
+    /// `vote_window_days`: 投票期.
+    VoteWindow,
+    /// `result_publish_days`: within which the result is published.
+    ResultPublish,
+    /// `result_comment_days`: 结果公示期.
+    ResultComment,
+    /// `filing_days`: 备案期限 (物业管理条例 16).
+    Filing,
+}
+
+/// A legal period that the chair set aside. Public.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Override {
+    /// Which.
+    pub period: LegalPeriod,
+    /// When it would have ended, UTC milliseconds; `None` if the rule set has no holidays of that year, so that nobody can say.
+    pub due: Option<i64>,
+    /// When it was set aside.
+    pub at: i64,
+    /// Why, in the chair's words.
+    pub reason: String,
+}
+
+/// A missed time limit. Public.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Late {
+    /// Which.
+    pub period: LegalPeriod,
+    /// When it ended, UTC milliseconds.
+    pub due: i64,
+    /// When it was done.
+    pub at: i64,
+}
+
+/// The state of a poll and its history.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Course {
+    phase: Phase,
+    version: u32,
+    last: i64,
+    rules: Option<Digest>,
+    roll: Option<Publication>,
+    candidates: Option<Publication>,
+    announced: Option<Announcement>,
+    opening: Option<Digest>,
+    extend_until: Option<i64>,
+    extended: Option<VotingExtension>,
+    counted: Option<Publication>,
+    result: Option<Publication>,
+    overrides: Vec<Override>,
+    late: Vec<Late>,
+    cancelled: Option<String>,
+    /// When periods began whose notices were hung after the publication, UTC milliseconds. Kept when a step has judged them.
+    /// Also when a voting began that the chair opened late.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    began: BTreeMap<LegalPeriod, i64>,
+}
+
+impl LegalPeriod {
+    /// All of them.
+    pub const ALL: [Self; 7] =
+        [Self::Roll, Self::Candidates, Self::Notice, Self::VoteWindow, Self::ResultPublish, Self::ResultComment, Self::Filing];
+}
+
+impl Course {
+    /// A new draft, made at a time in UTC milliseconds.
+    pub const fn draft(at: i64) -> Self {
+        Self {
+            phase: Phase::Draft,
+            version: 1,
+            last: at,
+            rules: None,
+            roll: None,
+            candidates: None,
+            announced: None,
+            opening: None,
+            extend_until: None,
+            extended: None,
+            counted: None,
+            result: None,
+            overrides: Vec::new(),
+            late: Vec::new(),
+            cancelled: None,
+            began: BTreeMap::new(),
+        }
+    }
+
+    /// Performs `act`: returns the next course, or the refusal. The act's own reason sets one period aside and no other.
+    pub fn apply(&self, act: &Act, rules: &RuleSet) -> Result<Self, CourseRefusal> {
+        self.apply_with(act, &PeriodEvidence::default(), rules)
+    }
+
+    /// The same, with the notices of the periods and a reason for each period that is not waited for.
+    pub fn apply_with(&self, act: &Act, evidence: &PeriodEvidence, rules: &RuleSet) -> Result<Self, CourseRefusal> {
+        guard::step(self, act, evidence, rules)
+    }
+
+    /// The state.
+    pub const fn phase(&self) -> Phase {
+        self.phase
+    }
+
+    /// From 1; raised whenever a poll goes back or a list is published anew.
+    pub const fn version(&self) -> u32 {
+        self.version
+    }
+
+    /// Digest of the rule set, fixed when the roll is published.
+    pub const fn rules(&self) -> Option<Digest> {
+        self.rules
+    }
+
+    /// The same course with a corrected roll: single units were corrected after its publication. Its period goes on.
+    pub fn with_corrected_roll(self, digest: Digest) -> Self {
+        Self { roll: self.roll.map(|published| Publication { digest, ..published }), ..self }
+    }
+
+    /// The roll as published.
+    pub const fn roll(&self) -> Option<Publication> {
+        self.roll
+    }
+
+    /// The candidates as published.
+    pub const fn candidates(&self) -> Option<Publication> {
+        self.candidates
+    }
+
+    /// The meeting.
+    pub const fn announced(&self) -> Option<Announcement> {
+        self.announced
+    }
+
+    /// SHA-256 of `opening.json`.
+    pub const fn opening(&self) -> Option<Digest> {
+        self.opening
+    }
+
+    /// The extension.
+    pub const fn extended(&self) -> Option<VotingExtension> {
+        self.extended
+    }
+
+    /// The beginning of the voting, UTC milliseconds: as announced, unless the chair began it later.
+    #[doc(hidden)]
+    pub fn begins(&self) -> Option<i64> {
+        self.began.get(&LegalPeriod::VoteWindow).copied().or(self.announced.map(|announced| announced.opens))
+    }
+
+    /// The end of the voting, extended or not, UTC milliseconds: from this moment on it is too late.
+    pub fn ends(&self) -> Option<i64> {
+        self.extended.map(|extended| extended.until).or(self.announced.map(|announced| announced.closes))
+    }
+
+    /// The latest end that the opening allows by extension, UTC milliseconds; `None` if it allows none.
+    pub const fn latest_end(&self) -> Option<i64> {
+        self.extend_until
+    }
+
+    /// The certificate as published.
+    pub const fn result(&self) -> Option<Publication> {
+        self.result
+    }
+
+    /// Periods that were set aside, in order.
+    pub fn overrides(&self) -> &[Override] {
+        &self.overrides
+    }
+
+    /// Limits that were missed, in order.
+    pub fn late(&self) -> &[Late] {
+        &self.late
+    }
+
+    /// Judges the filing by when its papers reached the office, not by when the answer was recorded.
+    #[cfg(feature = "service")]
+    #[doc(hidden)]
+    pub fn date_filing(&mut self, handed_in: i64) {
+        self.late.retain(|late| late.period != LegalPeriod::Filing || handed_in >= late.due);
+        for late in self.late.iter_mut().filter(|late| late.period == LegalPeriod::Filing) {
+            late.at = handed_in;
+        }
+    }
+
+    /// Why it was cancelled.
+    pub fn cancelled(&self) -> Option<&str> {
+        self.cancelled.as_deref()
+    }
+}

@@ -1,0 +1,115 @@
+//! Lists everything that blocks an action on a poll, not only the first refusal.
+//!
+//! How: the action is tried on a copy. Each refusal is noted and its cause removed there (an objection answered, a period
+//! waited for), and the action is tried again. Why: the list comes from the same conditions that decide about the real action,
+//! so the two cannot disagree.
+
+use yepiao_election::rules::RuleSet;
+use yepiao_election::time::DAY_MS;
+
+use super::act::{Act, Action};
+use super::{Course, CourseRefusal, LegalPeriod, NoticeRecords, PeriodEvidence};
+
+/// The most attempts. No action has as many obstacles.
+const MOST: usize = 16;
+
+/// An obstacle to an action.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Obstacle {
+    /// The refusal.
+    pub refusal: CourseRefusal,
+    /// When it ends by itself, UTC milliseconds.
+    pub until: Option<i64>,
+    /// Whether the chair may go on in spite of it, with a reason that becomes public.
+    pub can_be_set_aside: bool,
+}
+
+/// The obstacles to an action, and the earliest time when it will be possible.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Outlook {
+    /// The current obstacles.
+    pub obstacles: Vec<Obstacle>,
+    /// The action at its earliest possible time, if all obstacles that do not end by themselves were removed now. For an
+    /// announcement also the earliest beginning and end of the voting. `None` if nobody can say when.
+    pub earliest: Option<Act>,
+}
+
+impl Course {
+    /// Finds the obstacles to `act`, if no period is set aside.
+    pub fn outlook(&self, act: &Act, rules: &RuleSet) -> Outlook {
+        self.outlook_with(act, &NoticeRecords::new(), rules)
+    }
+
+    /// The same, with the notices of the periods.
+    pub fn outlook_with(&self, act: &Act, notices: &NoticeRecords, rules: &RuleSet) -> Outlook {
+        let evidence = PeriodEvidence { notices: notices.clone(), ..PeriodEvidence::default() };
+        let mut act = Act { override_reason: None, ..act.clone() };
+        let mut obstacles: Vec<Obstacle> = Vec::new();
+        for _ in 0..MOST {
+            let refusal = match self.apply_with(&act, &evidence, rules) {
+                Ok(_) => return Outlook { obstacles, earliest: Some(act) },
+                Err(refusal) => refusal,
+            };
+            let before = act.at;
+            let gone = self.take_away(&mut act, refusal, rules);
+            // Impossible days in an announcement are for its author to correct, so they are not listed.
+            if !(gone && matches!(act.action, Action::Announce { .. }) && is_about_days(refusal)) {
+                let until = (act.at > before).then_some(act.at);
+                obstacles.push(Obstacle { refusal, until, can_be_set_aside: refusal.is_about_a_period() });
+            }
+            if !gone {
+                break;
+            }
+        }
+        Outlook { obstacles, earliest: None }
+    }
+
+    /// Changes `act` so that an obstacle is gone. Returns whether that was possible.
+    fn take_away(&self, act: &mut Act, refusal: CourseRefusal, rules: &RuleSet) -> bool {
+        let set = rules.rules();
+        match (refusal, &mut act.action) {
+            (CourseRefusal::RowsWaiting(_), Action::PublishRoll { waiting_rows, .. }) => *waiting_rows = 0,
+            (
+                CourseRefusal::ObjectionsUnanswered(_),
+                Action::OpenNomination { objections } | Action::Announce { objections, .. } | Action::MakeFinal { objections },
+            ) => objections.unanswered = 0,
+            (CourseRefusal::NominationsUndecided(_), Action::PublishCandidates { undecided, .. }) => *undecided = 0,
+            (CourseRefusal::NoCandidates, Action::PublishCandidates { count, .. }) => *count = 1,
+            (CourseRefusal::PeriodRuns { period: LegalPeriod::Notice, last_day }, Action::Announce { opens, .. }) => {
+                let Ok(end) = set.calendar.value.end_of(last_day) else { return false };
+                *opens = end;
+            }
+            (CourseRefusal::VoteWindow { min, .. }, Action::Announce { opens, closes, .. }) => {
+                *closes = opens.saturating_add(i64::from(min).saturating_mul(DAY_MS));
+            }
+            (CourseRefusal::EndsBeforeBeginning, Action::Announce { opens, closes, .. }) => *closes = opens.saturating_add(1),
+            (CourseRefusal::TooLate, Action::Announce { opens, .. }) => *opens = act.at,
+            // By itself the voting begins at its time or not at all.
+            (CourseRefusal::PeriodRuns { .. }, Action::Open { .. }) => return false,
+            (CourseRefusal::PeriodRuns { last_day, .. }, _) => {
+                let Ok(end) = set.calendar.value.end_of(last_day) else { return false };
+                act.at = end;
+            }
+            (CourseRefusal::TooEarly, Action::Open { .. }) => match self.announced {
+                Some(announced) => act.at = announced.opens,
+                None => return false,
+            },
+            (CourseRefusal::TooEarly, Action::Close) => match self.ends() {
+                Some(ends) => act.at = ends,
+                None => return false,
+            },
+            _ => return false,
+        }
+        true
+    }
+}
+
+const fn is_about_days(refusal: CourseRefusal) -> bool {
+    matches!(
+        refusal,
+        CourseRefusal::PeriodRuns { period: LegalPeriod::Notice, .. }
+            | CourseRefusal::VoteWindow { .. }
+            | CourseRefusal::EndsBeforeBeginning
+            | CourseRefusal::TooLate
+    )
+}

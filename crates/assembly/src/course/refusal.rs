@@ -1,0 +1,274 @@
+//! Refusals of an action on a poll, with their codes and the words for people.
+
+use jiff::civil::Date;
+use yepiao_election::language::{Language, Text};
+use yepiao_election::rules::CalendarFault;
+use yepiao_election::text::TextFault;
+
+use super::{LegalPeriod, Phase};
+
+/// Why an action on a poll is refused.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum CourseRefusal {
+    /// This office may not perform the action.
+    WrongRole,
+    /// The time is before the previous action.
+    ClockWentBack,
+    /// Not the rule set that was fixed when the roll was published.
+    OtherRules,
+    /// The action is not possible in this state.
+    WrongPhase(Phase),
+    /// Rows of the roll wait for a decision.
+    RowsWaiting(u32),
+    /// The document is published already; publishing it again would only restart the period.
+    SameAsPublished,
+    /// Objections have no answer.
+    ObjectionsUnanswered(u32),
+    /// Nobody stands.
+    NoCandidates,
+    /// Nominations have no decision.
+    NominationsUndecided(u32),
+    /// No roll is frozen.
+    RollNotFrozen,
+    /// The frozen roll, or the package's, is not the published one.
+    RollDiffers,
+    /// The package's candidates are not the published ones.
+    CandidatesDiffer,
+    /// The package elects a committee, but nobody was nominated.
+    NotNominated,
+    /// Candidates were published, but the package elects nobody.
+    NoElection,
+    /// A legal period has not ended. May be set aside with a reason.
+    PeriodRuns {
+        /// Which.
+        period: LegalPeriod,
+        /// Its last day; it ends at 24:00 local time.
+        last_day: Date,
+    },
+    /// The voting would be shorter or longer than the rule set allows. May be set aside with a reason.
+    VoteWindow {
+        /// Days at least.
+        min: u16,
+        /// Days at most.
+        max: u16,
+    },
+    /// The voting would end before it begins.
+    EndsBeforeBeginning,
+    /// It is not time yet.
+    TooEarly,
+    /// The time is over.
+    TooLate,
+    /// Keys, credentials or lists are missing: there is no opening.
+    NoOpening,
+    /// The opening differs from the announcement in this field.
+    OpeningDiffers(&'static str),
+    /// The notice of the meeting does not hang.
+    NoticeNotPosted,
+    /// The rule set or the opening allows no extension.
+    NoExtension,
+    /// The voting was extended already.
+    ExtendedBefore,
+    /// It would last longer than is allowed.
+    ExtensionTooLong,
+    /// The paper ballots are not counted: no sheet.
+    SheetMissing,
+    /// The audit of the record found a fault.
+    AuditFailed,
+    /// Not the certificate that was counted.
+    CertificateDiffers,
+    /// A poll can return only to an earlier state that it can have.
+    NotEarlier,
+    /// A reason is needed.
+    ReasonMissing,
+    /// A reason that cannot be printed.
+    Reason(TextFault),
+    /// A date cannot be computed. May be set aside with a reason.
+    Calendar(CalendarFault),
+}
+
+impl LegalPeriod {
+    /// The stable word, as JSON has it.
+    pub const fn word(self) -> &'static str {
+        match self {
+            Self::Roll => "roll",
+            Self::Candidates => "candidates",
+            Self::Notice => "notice",
+            Self::VoteWindow => "vote_window",
+            Self::ResultPublish => "result_publish",
+            Self::ResultComment => "result_comment",
+            Self::Filing => "filing",
+        }
+    }
+
+    /// Its name for people, in Chinese and English.
+    pub const fn names(self) -> [&'static str; 2] {
+        match self {
+            Self::Roll => ["名册公示期", "the publication of the roll"],
+            Self::Candidates => ["候选人公示期", "the publication of the candidates"],
+            Self::Notice => ["会议公告期", "the notice of the meeting"],
+            Self::VoteWindow => ["投票期", "the voting"],
+            Self::ResultPublish => ["结果公布期限", "the time to publish the result"],
+            Self::ResultComment => ["结果公示期", "the publication of the result"],
+            Self::Filing => ["备案期限", "the time to file"],
+        }
+    }
+}
+
+impl CourseRefusal {
+    /// Whether a legal period is the reason, so that the chair may go on with a public reason for this period.
+    pub const fn is_about_a_period(&self) -> bool {
+        matches!(self, Self::PeriodRuns { .. } | Self::VoteWindow { .. } | Self::NoticeNotPosted | Self::Calendar(_))
+    }
+
+    /// The stable code.
+    pub const fn code(&self) -> &'static str {
+        match self {
+            Self::WrongRole => "wrong_role",
+            Self::ClockWentBack => "clock_went_back",
+            Self::OtherRules => "other_rules",
+            Self::WrongPhase(_) => "wrong_state",
+            Self::RowsWaiting(_) => "rows_waiting",
+            Self::SameAsPublished => "same_as_published",
+            Self::ObjectionsUnanswered(_) => "objections_unanswered",
+            Self::NoCandidates => "no_candidates",
+            Self::NominationsUndecided(_) => "nominations_undecided",
+            Self::RollNotFrozen => "roll_not_frozen",
+            Self::RollDiffers => "roll_differs",
+            Self::CandidatesDiffer => "candidates_differ",
+            Self::NotNominated => "not_nominated",
+            Self::NoElection => "no_election",
+            Self::PeriodRuns { .. } => "period_runs",
+            Self::VoteWindow { .. } => "vote_window",
+            Self::EndsBeforeBeginning => "ends_before_beginning",
+            Self::TooEarly => "too_early",
+            Self::TooLate => "too_late",
+            Self::NoOpening => "no_opening",
+            Self::OpeningDiffers(_) => "opening_differs",
+            Self::NoticeNotPosted => "notice_not_posted",
+            Self::NoExtension => "no_extension",
+            Self::ExtendedBefore => "extended_before",
+            Self::ExtensionTooLong => "extension_too_long",
+            Self::SheetMissing => "sheet_missing",
+            Self::AuditFailed => "audit_failed",
+            Self::CertificateDiffers => "certificate_differs",
+            Self::NotEarlier => "not_earlier",
+            Self::ReasonMissing => "reason_missing",
+            Self::Reason(_) => "reason_text",
+            Self::Calendar(_) => "calendar",
+        }
+    }
+
+    /// The message for people: what it means and what to do.
+    pub fn words(&self, language: Language) -> String {
+        language.select(self.both())
+    }
+
+    fn both(&self) -> Text<String> {
+        let plain = |chinese: &str, english: &str| [chinese.to_owned(), english.to_owned()];
+        match self {
+            Self::WrongRole => plain("您的身份不能做这一步，请找组长。", "Your office may not do this; ask the chair."),
+            Self::ClockWentBack => {
+                plain("时间早于上一步，请检查服务器的时钟。", "This is before the last step; check the server's clock.")
+            }
+            Self::OtherRules => plain(
+                "规则已在名册公示时确定，不能更换；要换，请退回草稿重新公示名册。",
+                "The rules were fixed when the roll was published; to change them, go back to the draft.",
+            ),
+            Self::WrongPhase(phase) => {
+                let [chinese, english] = phase.names();
+                [
+                    format!("现在是“{chinese}”阶段，不能做这一步；请看进度上的下一步。"),
+                    format!("Not possible while the poll is at: {english}. Look at its next step."),
+                ]
+            }
+            Self::RowsWaiting(rows) => {
+                [format!("名册还有 {rows} 行待核实，请先处理。"), format!("{rows} rows of the roll wait for a decision.")]
+            }
+            Self::SameAsPublished => plain("与已公示的内容相同，不用重新公示。", "The same is published already."),
+            Self::ObjectionsUnanswered(count) => [
+                format!("还有 {count} 条异议没有答复，请先答复。"),
+                format!("{count} objections have no answer; answer them first."),
+            ],
+            Self::NoCandidates => plain(
+                "还没有候选人。有业主报名、通过审查以后，才能公布名单。",
+                "There is no candidate yet. Owners have to stand and be accepted first.",
+            ),
+            Self::NominationsUndecided(count) => [
+                format!("还有 {count} 份报名没有审核完，请先审核。"),
+                format!("{count} nominations are not decided; review them first."),
+            ],
+            Self::RollNotFrozen => plain("名册还没有公示；请先公示名册。", "The roll is not frozen; publish it first."),
+            Self::RollDiffers => {
+                plain("锁定的名册与公示的名册不同，请重新公示。", "The roll is not the one that was published; publish it again.")
+            }
+            Self::CandidatesDiffer => plain(
+                "候选人或其次序与公示的不同，请重新公示。",
+                "The candidates are not those that were published; publish them again.",
+            ),
+            Self::NotNominated => plain(
+                "选举业委会要先报名、公示候选人。",
+                "The committee's candidates were not published; open nominations and publish them first.",
+            ),
+            Self::NoElection => plain(
+                "已公示候选人，但表决事项里没有选举；请把选举加回表决事项。",
+                "Candidates were published, but no item elects anyone; put the election back.",
+            ),
+            Self::PeriodRuns { period, last_day } => {
+                let [chinese, english] = period.names();
+                let more = "提前须写明理由，理由会公开";
+                [
+                    format!("{chinese}到 {last_day} 24:00 才满。{more}。"),
+                    format!(
+                        "Not before {english} has lasted to the end of {last_day}, unless a reason is given that becomes public."
+                    ),
+                ]
+            }
+            Self::VoteWindow { min, max } => [
+                format!("投票期应为 {min} 到 {max} 天。不同的须写明理由，理由会公开。"),
+                format!("The voting lasts {min} to {max} days, unless a reason is given that becomes public."),
+            ],
+            Self::EndsBeforeBeginning => plain("截止时间要晚于开始时间。", "The voting must end after it begins."),
+            Self::TooEarly => plain("时间还没有到。", "It is not time yet."),
+            Self::TooLate => plain("时间已经过了。", "It is too late."),
+            Self::NoOpening => plain(
+                "还没有“全部锁定”；请在“受托人与开票准备”里做完剩下的步骤。",
+                "The preparations are not locked yet; finish the remaining steps under “Trustees and slips”.",
+            ),
+            Self::OpeningDiffers(_) => {
+                plain("投票开始前准备的内容与公告不同。", "What is prepared for opening is not what was announced.")
+            }
+            Self::NoticeNotPosted => plain("会议公告还没有张贴记录。", "The notice of the meeting is not recorded as posted."),
+            Self::NoExtension => plain("规则不允许延期。", "The rules allow no extension."),
+            Self::ExtendedBefore => plain("已经延期过一次，不能再延。", "It was extended once already."),
+            Self::ExtensionTooLong => plain("延期太长，或没有延后。", "The extension is too long, or none."),
+            Self::SheetMissing => plain(
+                "纸质选票的计票单还没有登记；请两名计票人先录完。",
+                "The sheet of the paper ballots is missing; two tellers enter and seal it first.",
+            ),
+            Self::AuditFailed => plain(
+                "核对选举档案时发现问题，不能公布计票；请告诉系统管理员。",
+                "The audit of the record found a fault, so nothing is published; tell the operator.",
+            ),
+            Self::CertificateDiffers => plain(
+                "公布的结果与计票结果不同；请重新读取结果再公布。",
+                "This is not the result that was counted; read the result again.",
+            ),
+            Self::NotEarlier => plain("只能退回到更早的阶段。", "One can only go back to an earlier state."),
+            Self::ReasonMissing => plain("请写明理由。", "A reason is needed."),
+            Self::Reason(fault) => {
+                let [chinese, english] = fault.words();
+                [format!("理由{chinese}。"), format!("The reason {english}.")]
+            }
+            Self::Calendar(fault @ CalendarFault::NoTable(_)) => {
+                let [chinese, english] = fault.words();
+                [
+                    format!("{chinese}已经定了规则的表决用不上，由组长写明理由后继续，理由会公开。"),
+                    format!(
+                        "{english} A poll whose roll is published keeps its rules; the chair goes on with a reason that becomes public."
+                    ),
+                ]
+            }
+            Self::Calendar(fault) => fault.words(),
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! Computes when the legal periods of a poll began and when they end.
+
+use jiff::civil::Date;
+use yepiao_election::rules::{Calendar, CalendarFault, Period, RuleSet};
+
+use super::{Course, LegalPeriod, NoticeRecord, NoticeRecords};
+
+/// A legal period that has begun. Times in UTC milliseconds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct PeriodDates {
+    /// Which.
+    pub period: LegalPeriod,
+    /// When it began; its first day is not counted (民法典 201).
+    pub began: i64,
+    /// The last day and the first moment after it; an error if the rule set has no holidays of that year.
+    pub ends: Result<(Date, i64), CalendarFault>,
+}
+
+impl Course {
+    /// Every period that has begun, in the order in which they begin.
+    pub fn timetable(&self, rules: &RuleSet) -> Vec<PeriodDates> {
+        self.timetable_with(&NoticeRecords::new(), rules)
+    }
+
+    /// The same, with the notices of the periods that no step has judged yet.
+    pub fn timetable_with(&self, notices: &NoticeRecords, rules: &RuleSet) -> Vec<PeriodDates> {
+        let rules = rules.rules();
+        let calendar = &rules.calendar.value;
+        let hung = |period| match notices.get(&period) {
+            Some(NoticeRecord::HangsSince(since)) => Some(*since),
+            Some(NoticeRecord::Incomplete) | None => self.began.get(&period).copied(),
+        };
+        let timed = |period, published: Option<i64>, length: Period| {
+            let published = published?;
+            let began = hung(period).map_or(published, |since| since.max(published));
+            Some(PeriodDates { period, began, ends: due(calendar, began, length) })
+        };
+        let voting = self.begins().zip(self.ends()).map(|(began, ends)| {
+            // The end of the voting is a day named in the announcement. It is not a period, so it does not move for holidays.
+            let ends = calendar.date_at(ends.saturating_sub(1)).map(|day| (day, ends));
+            PeriodDates { period: LegalPeriod::VoteWindow, began, ends }
+        });
+        let counted = self.counted.map(|counted| counted.at);
+        let all = [
+            timed(LegalPeriod::Roll, self.roll.map(|roll| roll.at), rules.roll_publish_days.value),
+            timed(LegalPeriod::Candidates, self.candidates.map(|list| list.at), rules.candidate_publish_days.value),
+            timed(LegalPeriod::Notice, self.announced.map(|announced| announced.at), rules.notice_days.value),
+            voting,
+            timed(LegalPeriod::ResultPublish, counted, rules.result_publish_days.value),
+            timed(LegalPeriod::ResultComment, self.result.map(|result| result.at), rules.result_comment_days.value),
+            timed(LegalPeriod::Filing, counted, rules.filing_days.value),
+        ];
+        all.into_iter().flatten().collect()
+    }
+}
+
+/// The last day of a period and its end, UTC milliseconds.
+pub(super) fn due(calendar: &Calendar, start: i64, length: Period) -> Result<(Date, i64), CalendarFault> {
+    let last_day = calendar.last_day(calendar.date_at(start)?, length)?;
+    Ok((last_day, calendar.end_of(last_day)?))
+}

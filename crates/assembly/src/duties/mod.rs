@@ -1,0 +1,136 @@
+//! What the law of a place asks between two polls: thresholds of petitions, the committee's term and meetings, and one table of
+//! duties with their periods.
+//!
+//! The values have the form of a rule set's (value, basis, source), but a file of their own: a rule set enters the record, and its
+//! readers refuse unknown keys. These only steer screens and reminders. A place without a value has the national one, and where
+//! national law is silent too, a default of ours, whose source says so and cites no article.
+
+mod company;
+mod phone_votes;
+mod shares;
+mod table;
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+pub use company::CompanyDecision;
+use jiff::civil::Date;
+pub use phone_votes::PhoneVotes;
+use serde::Deserialize;
+pub(crate) use shares::Fraction;
+pub use shares::{Measure, Threshold};
+pub use table::{Deadline, Duty, Event, Offset, list_ended_periods};
+use yepiao_election::rules::{DayUnit, Period, Ruled, Rules};
+
+use crate::plan::{Planner, add_days};
+
+const NATIONAL: &str = include_str!("national.toml");
+
+/// The id of each rule set, and the values in which its place differs.
+const PLACES: [(&str, &str); 9] = [
+    ("national", ""),
+    ("beijing", include_str!("places/beijing.toml")),
+    ("chongqing", include_str!("places/chongqing.toml")),
+    ("henan-zhengzhou", include_str!("places/henan-zhengzhou.toml")),
+    ("jilin-changchun", include_str!("places/jilin-changchun.toml")),
+    ("shaanxi-xian", include_str!("places/shaanxi-xian.toml")),
+    ("shandong", include_str!("places/shandong.toml")),
+    ("shanghai", include_str!("places/shanghai.toml")),
+    ("tianjin", include_str!("places/tianjin.toml")),
+];
+
+static LAWS: LazyLock<BTreeMap<&str, Law>> =
+    LazyLock::new(|| PLACES.into_iter().filter_map(|(id, differences)| Some((id, parse_law(differences).ok()?))).collect());
+
+/// The values of one place. `national.toml` says what each means.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Law {
+    pub(crate) first_meeting_petition: Ruled<Threshold>,
+    pub(crate) meeting_petition: Ruled<Threshold>,
+    pub(crate) recall_petition: Ruled<Threshold>,
+    /// The time for answering a petition for a recall, where it differs from that for other petitions.
+    pub(crate) recall_answer: Option<Ruled<Offset>>,
+    /// Whether votes by internet have to use the government's platform, where only a secondary source says so. It warns; a
+    /// statute that was read sets the rule set's `channel`, which refuses.
+    official_platform: Option<Ruled<bool>>,
+    /// Whether the place asks that owners vote under their names 实名.
+    pub named_votes: Option<Ruled<bool>>,
+    pub term_years: Ruled<Years>,
+    pub(crate) too_few: Ruled<Fraction>,
+    pub members_notice_days: Ruled<u16>,
+    pub alternate_notice_days: Ruled<u16>,
+    pub seat_ends: Ruled<bool>,
+    pub recall: Ruled<bool>,
+    pub after_term: Ruled<bool>,
+    pub renewal_pause: Ruled<bool>,
+    pub quorum: Ruled<Fraction>,
+    pub majority: Ruled<Fraction>,
+    pub absent_votes: Ruled<bool>,
+    pub absence: Ruled<Fraction>,
+    pub accounts_months: Ruled<u8>,
+    /// The time for answering an objection to what was disclosed to the owners, where the place sets one.
+    disclosure_answer_days: Option<Ruled<Period>>,
+    duties: BTreeMap<Duty, Ruled<Deadline>>,
+}
+
+/// The shortest and the longest term.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Years {
+    pub min: u8,
+    pub max: u8,
+}
+
+impl Law {
+    /// The row of a duty. `None` if the place has no such duty.
+    pub fn duty(&self, duty: Duty) -> Option<&Ruled<Deadline>> {
+        self.duties.get(&duty)
+    }
+
+    /// The rows of the duties that an event brings.
+    pub fn duties_of(&self, event: Event) -> impl Iterator<Item = (Duty, &Ruled<Deadline>)> {
+        self.duties.iter().filter(move |(_, row)| row.value.event == event).map(|(duty, row)| (*duty, row))
+    }
+
+    /// The last day for a duty whose event is on `day`.
+    pub fn due(&self, duty: Duty, day: Date) -> Option<Date> {
+        self.duty(duty)?.value.offset.add_to(day)
+    }
+
+    /// The last day for answering an objection to a disclosure that was raised on `day`. `rules` has the holidays.
+    pub fn disclosure_due(&self, rules: &Rules, day: Date) -> Option<Ruled<Date>> {
+        let period = self.disclosure_answer_days.as_ref()?;
+        let due = match period.value.unit {
+            DayUnit::Days => add_days(day, period.value.count.into()),
+            DayUnit::WorkingDays => Planner::new(rules).last_day(day, period.value),
+        };
+        Some(period.with_value(due.ok()?))
+    }
+
+    /// Whether so few members are left that a new committee has to be elected.
+    pub fn has_too_few(&self, members: usize, seats: usize) -> bool {
+        !self.too_few.value.is_reached(members, seats)
+    }
+}
+
+/// The law of the place with this rule set.
+pub fn find_law(place: &str) -> Option<&'static Law> {
+    LAWS.get(place)
+}
+
+fn parse_law(differences: &str) -> Result<Law, toml::de::Error> {
+    let mut values: toml::Table = NATIONAL.parse()?;
+    for (key, value) in differences.parse::<toml::Table>()? {
+        match (values.get_mut(&key), value) {
+            (Some(toml::Value::Table(rows)), toml::Value::Table(changed)) if key == "duties" => rows.extend(changed),
+            (_, value) => {
+                values.insert(key, value);
+            }
+        }
+    }
+    values.try_into()
+}

@@ -1,0 +1,76 @@
+//! Shares of the owners and of the committee, compared in integers.
+
+use serde::{Deserialize, Serialize};
+
+/// A share of a number of members or meetings, as numerator and denominator.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Fraction {
+    /// 过半数: the figure itself is not enough.
+    MoreThan([u8; 2]),
+    /// 以上, which includes the figure (民法典 1259).
+    AtLeast([u8; 2]),
+}
+
+impl Fraction {
+    /// The least number that is this share of `total`.
+    pub(crate) fn least_of(self, total: usize) -> usize {
+        let (Self::MoreThan([numerator, denominator]) | Self::AtLeast([numerator, denominator])) = self;
+        let (parts, denominator) = (total.saturating_mul(usize::from(numerator)), usize::from(denominator).max(1));
+        match self {
+            Self::MoreThan(_) => parts.saturating_add(1).div_ceil(denominator),
+            Self::AtLeast(_) => parts.div_ceil(denominator),
+        }
+    }
+
+    pub fn is_reached(self, count: usize, total: usize) -> bool {
+        count >= self.least_of(total)
+    }
+}
+
+/// What the percentage of a petition is taken of.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Measure {
+    People,
+    /// People and area.
+    Both,
+    /// People or area.
+    Either,
+}
+
+/// How many have to sign a petition.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(untagged)]
+pub enum Threshold {
+    Share { percent: u8, of: Measure },
+    Owners { owners: u32 },
+}
+
+impl Threshold {
+    /// The least number of people, and the least area if area counts. `total` is people and area.
+    pub fn needed(self, total: (u64, u64)) -> (u64, Option<u64>) {
+        match self {
+            Self::Owners { owners } => (u64::from(owners), None),
+            Self::Share { percent, of } => {
+                let share = |whole: u64| {
+                    let least = u128::from(whole).saturating_mul(u128::from(percent)).div_ceil(100);
+                    u64::try_from(least).unwrap_or(u64::MAX).max(1)
+                };
+                (share(total.0), (of != Measure::People).then(|| share(total.1)))
+            }
+        }
+    }
+
+    /// Whether enough have signed. Both pairs are people and area.
+    pub fn is_reached(self, signed: (u64, u64), total: (u64, u64)) -> bool {
+        let (people, area) = self.needed(total);
+        let (by_people, by_area) = (signed.0 >= people, area.is_none_or(|area| signed.1 >= area));
+        // An area of zero is an unknown one, which nobody has reached.
+        if matches!(self, Self::Share { of: Measure::Either, .. }) {
+            by_people || (by_area && total.1 > 0)
+        } else {
+            by_people && by_area
+        }
+    }
+}

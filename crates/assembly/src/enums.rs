@@ -1,0 +1,99 @@
+//! How the service stores this crate's enums and describes them in OpenAPI. The verifier is built without this module.
+
+use yepiao_enums::{TextEnum, impl_text_enum, inline_schemas, text_column};
+
+use crate::{board, convener, course, duties, list, meeting, message, nomination, notice, petition, relay, roll_import, term};
+
+impl TextEnum for duties::Duty {
+    const ALL: &'static [Self] = <Self as strum::VariantArray>::VARIANTS;
+
+    fn as_str(self) -> &'static str {
+        self.into()
+    }
+}
+
+impl_text_enum!(course::Phase);
+impl_text_enum!(notice::Kind);
+impl_text_enum!(notice::posting::Seen);
+impl_text_enum!(board::EntryKind {
+    Notice = "notice",
+    Rules = "rules",
+    Decision = "decision",
+    ServiceContract = "service_contract",
+    Contract = "contract",
+    Fund = "fund",
+    Committee = "committee",
+    Expenses = "expenses",
+    Accounts = "accounts"
+});
+impl_text_enum!(board::Origin {
+    Typed = "typed",
+    Meeting = "meeting",
+    Term = "term",
+    Result = "result",
+    Setting = "setting"
+});
+impl_text_enum!(relay::Enterer {
+    Chair = "chair",
+    Member = "member",
+    Supervisor = "supervisor",
+    Operator = "operator",
+    Staff = "staff",
+    Director = "director",
+    CommitteeMember = "committee_member"
+});
+impl_text_enum!(convener::Convener {
+    PreparatoryGroup = "preparatory_group",
+    OwnersCommittee = "owners_committee",
+    RenewalGroup = "renewal_group",
+    ManagementBoard = "management_board",
+    ResidentsCommittee = "residents_committee",
+    StreetOffice = "street_office"
+});
+impl_text_enum!(message::delivery::Failure {
+    Refused = "refused",
+    Undeliverable = "undeliverable",
+    Attempts = "attempts",
+    Expired = "expired"
+});
+impl_text_enum!(petition::PetitionKind {
+    Meeting = "meeting",
+    Recall = "recall",
+    FirstMeeting = "first_meeting"
+});
+
+text_column!(
+    board::EntryKind,
+    board::Origin,
+    convener::Convener,
+    course::Phase,
+    message::delivery::Failure,
+    notice::Kind,
+    notice::posting::Seen,
+    petition::PetitionKind,
+    relay::Enterer
+);
+
+inline_schemas!(
+    board::EntryKind,
+    board::Origin,
+    convener::Convener,
+    course::LegalPeriod,
+    course::Phase,
+    duties::Duty,
+    duties::Measure,
+    list::LineMark,
+    list::State,
+    meeting::Verdict,
+    message::delivery::Failure,
+    nomination::review::Reason,
+    notice::Kind,
+    notice::posting::Seen,
+    petition::PetitionKind,
+    relay::Enterer,
+    roll_import::OfferKind,
+    roll_import::Topic,
+    term::EventKind,
+    term::Office,
+    term::Standing
+);

@@ -1,0 +1,341 @@
+//! What speaks against a step of a poll without forbidding it, in words for people.
+
+use jiff::civil::Date;
+use yepiao_election::language::Text;
+use yepiao_election::outcome::Language;
+use yepiao_election::package::Warning;
+
+use crate::notice::Kind;
+use crate::plan::MIN_VOTING_DAYS;
+
+/// Most titles, names or places in one sentence.
+const MAX_NAMED: usize = 3;
+
+/// Something that people should know before they go on.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Finding {
+    /// Matters with these titles have no text.
+    TextMissing(Vec<String>),
+    /// The texts of matters with these titles still have the model's line for whoever adapts it.
+    TextUnadapted(Vec<String>),
+    /// Another poll of the estate that is under way has the same title.
+    SameTitle,
+    /// A notice is due and not frozen.
+    NoticeUnwritten(Kind),
+    /// A notice has no photo from these places.
+    NoticeUnposted(Kind, Vec<String>),
+    /// A notice hung so late that its period, which ends on `last_day`, reaches into the next state.
+    PeriodsOverlap { kind: Kind, last_day: Date, can_be_mended: bool },
+    /// Owners can put themselves forward until the end of this day.
+    NominationRuns(Date),
+    /// Several candidates have each of these names.
+    Namesakes(Vec<String>),
+    /// The candidates do not fit the seats.
+    Candidates(Warning),
+    /// The call for candidates has named these seats and alternates, and the poll has others now.
+    SeatsChanged(String),
+    /// The notice of the meeting would have to hang everywhere by this day.
+    PostingTight(Date),
+    /// The voting would have only so many calendar days.
+    VotingShort(i64),
+    /// The voting would end after this last day of the preparatory group.
+    GroupLimit(Date),
+    /// The voting would begin after the last day for answering its petition. `earliest` leaves no spare day for posting.
+    PetitionLimit { limit: Date, earliest: Date },
+    /// Trustees with these names are candidates, or are called like one.
+    CandidateTrustees(Vec<String>),
+    /// An independent authority cannot make credentials for the service's address.
+    NoHttps,
+    /// The signature of the SMS is not filed with all carriers.
+    SmsSignature,
+    /// So many voters have no delivery on record.
+    Undelivered(usize),
+    /// After the count, when no delivery can be added: so many voters have none on record and did not take part.
+    Unreached(usize),
+    /// One trustee holds the whole key.
+    SingleTrustee,
+    /// There are several trustees, and the count fails without one of them.
+    NoSpareTrustee,
+    /// The list with the offices in the new committee is not uploaded.
+    OfficersMissing,
+    /// The extent has only so many voters.
+    FewVoters(u64),
+    /// This secondary source says that the place allows votes by internet only on its own platform.
+    OfficialPlatform(String),
+    /// These articles ask that owners vote under their names.
+    NamedVotes(String),
+}
+
+fn say_day(day: Date) -> String {
+    format!("{}月{}日", day.month(), day.day())
+}
+
+/// What people wrote, set off from our words.
+fn quote_all(texts: &[String]) -> Vec<String> {
+    texts.iter().map(|text| format!("“{text}”")).collect()
+}
+
+/// The first few in a row, and how many there are.
+fn name_some(names: &[String], unit: &str) -> Text<String> {
+    let named = names.get(..MAX_NAMED).unwrap_or(names);
+    match names.len().saturating_sub(named.len()) {
+        0 => [named.join("、"), named.join(", ")],
+        more => [format!("{}等 {} {unit}", named.join("、"), names.len()), format!("{} and {more} more", named.join(", "))],
+    }
+}
+
+impl Finding {
+    /// The stable code.
+    pub const fn code(&self) -> &'static str {
+        match self {
+            Self::TextMissing(_) => "text_missing",
+            Self::TextUnadapted(_) => "text_unadapted",
+            Self::SameTitle => "same_title",
+            Self::NoticeUnwritten(_) => "notice_unwritten",
+            Self::NoticeUnposted(..) => "notice_unposted",
+            Self::PeriodsOverlap { .. } => "periods_overlap",
+            Self::NominationRuns(_) => "nomination_runs",
+            Self::Namesakes(_) => "namesakes",
+            Self::Candidates(warning) => warning.code(),
+            Self::SeatsChanged(_) => "seats_changed",
+            Self::PostingTight(_) => "posting_tight",
+            Self::VotingShort(_) => "voting_short",
+            Self::GroupLimit(_) => "group_limit",
+            Self::PetitionLimit { .. } => "petition_limit",
+            Self::CandidateTrustees(_) => "candidate_trustee",
+            Self::NoHttps => "no_https",
+            Self::SmsSignature => "sms_signature",
+            Self::Undelivered(_) => "undelivered",
+            Self::Unreached(_) => "unreached",
+            Self::SingleTrustee => "single_trustee",
+            Self::NoSpareTrustee => "no_spare_trustee",
+            Self::OfficersMissing => "officers_missing",
+            Self::FewVoters(_) => "few_voters",
+            Self::OfficialPlatform(_) => "official_platform",
+            Self::NamedVotes(_) => "named_votes",
+        }
+    }
+
+    /// The notice that it is about.
+    pub const fn notice(&self) -> Option<Kind> {
+        match self {
+            Self::NoticeUnwritten(kind) | Self::NoticeUnposted(kind, _) | Self::PeriodsOverlap { kind, .. } => Some(*kind),
+            _ => None,
+        }
+    }
+
+    /// What is the case, in Chinese and English, without a full stop.
+    pub fn words(&self) -> Text<String> {
+        let [notice, notice_en] = self.notice().map_or(["", ""], Kind::names);
+        match self {
+            Self::TextMissing(titles) => {
+                let [zh, en] = name_some(&quote_all(titles), "个事项");
+                [format!("{zh}还没有全文"), format!("These items have no full text yet: {en}")]
+            }
+            Self::TextUnadapted(titles) => {
+                let [zh, en] = name_some(&quote_all(titles), "个事项");
+                [format!("{zh}的全文里还留着范本的提示"), format!("These items still contain the template's hint: {en}")]
+            }
+            Self::NoticeUnwritten(_) => {
+                [format!("《{notice}》还没有定稿和张贴"), format!("This notice still has to be finished and posted: {notice_en}")]
+            }
+            Self::NoticeUnposted(_, places) => {
+                let ([zh, _], [_, en]) = (name_some(places, "处"), name_some(&quote_all(places), ""));
+                [format!("《{notice}》还缺张贴照片：{zh}"), format!("A notice ({notice_en}) still needs photos from these places: {en}")]
+            }
+            Self::PeriodsOverlap { kind: Kind::Meeting, last_day, .. } => [
+                format!("《{notice}》的公告期到 {}才满，与投票时间重叠", say_day(*last_day)),
+                format!("The notice period of the meeting lasts until {last_day} and overlaps the voting"),
+            ],
+            Self::PeriodsOverlap { last_day, .. } => [
+                format!("《{notice}》的公示期到 {}才满，没有等满就进行了下一步", say_day(*last_day)),
+                format!("A notice ({notice_en}) had to stay up until {last_day}, but the next step was taken earlier"),
+            ],
+            Self::NominationRuns(day) => {
+                [format!("报名到 {} 24:00 才截止", say_day(*day)), format!("Nominations are open until the end of {day}")]
+            }
+            Self::Namesakes(names) => {
+                let ([zh, _], [_, en]) = (name_some(names, "个姓名"), name_some(&quote_all(names), ""));
+                [format!("有候选人同名：{zh}"), format!("Candidates share a name: {en}")]
+            }
+            Self::Candidates(warning) => [Language::Chinese, Language::English]
+                .map(|language| warning.words(language).trim_end_matches(['。', '.']).to_owned()),
+            Self::SeatsChanged(promised) => [
+                format!("《候选人报名通知》写的是“{promised}”，现在的名额不一样了"),
+                format!("The seats differ from those in the call for candidates: “{promised}”"),
+            ],
+            Self::PostingTight(day) => [
+                format!("留给张贴的时间太少：会议公告最晚 {}就要全部贴好", say_day(*day)),
+                format!("Time is short: the notice of the meeting must be posted everywhere by {day}"),
+            ],
+            Self::VotingShort(days) => {
+                let unit = if *days == 1 { "day" } else { "days" };
+                [
+                    format!("投票只有 {days} 天，很难达到三分之二"),
+                    format!("Voting lasts only {days} {unit}, so a turnout of two thirds will be hard to reach"),
+                ]
+            }
+            Self::GroupLimit(day) => [
+                format!("投票要到筹备期限（{}）以后才截止", say_day(*day)),
+                format!("Voting would end after the preparatory group's deadline, {day}"),
+            ],
+            Self::PetitionLimit { limit: day, .. } => [
+                format!("照现在的日期，投票会晚于业主联名的期限（{}）", say_day(*day)),
+                format!("With these dates, voting would begin after {day}, the limit for the owners' petition"),
+            ],
+            Self::CandidateTrustees(names) => {
+                let ([zh, _], [_, en]) = (name_some(names, "位"), name_some(&quote_all(names), ""));
+                [format!("计票受托人{zh}和候选人同名"), format!("Trustees who have a candidate's name: {en}")]
+            }
+            Self::SameTitle => {
+                ["本小区另一次正在进行的表决也叫这个名字", "Another current vote in this estate has the same title"]
+                    .map(str::to_owned)
+            }
+            Self::NoHttps => [
+                "现在还不能请独立的制作方：本系统的网址不是 https 开头的加密网址".to_owned(),
+                "The service has no https address, so an independent authority cannot make the credentials".to_owned(),
+            ],
+            Self::SmsSignature => [
+                "短信签名在运营商的报备还没有办好，业主可能收不到投票的验证码".to_owned(),
+                "The SMS sender name is not registered with all carriers, so owners may not get their codes".to_owned(),
+            ],
+            Self::FewVoters(count) => [
+                format!("表决范围内只有 {count} 位业主，从公布的面积合计可能推算出谁投了什么"),
+                format!("Only {count} owners can vote, so the published area totals may reveal how they voted"),
+            ],
+            Self::OfficialPlatform(source) => [
+                format!("在这里用手机投的票可能不被认可。{source}"),
+                format!("Phone votes may not be accepted here. An unofficial source requires the government's platform: {source}"),
+            ],
+            Self::NamedVotes(source) => [
+                format!("本地要求实名投票（{source}），街道可能不认可保密的选票"),
+                format!("Local rules require votes by name ({source}), so the subdistrict may reject secret ballots"),
+            ],
+            Self::Undelivered(count) => {
+                [format!("{count} 户没有送达记录"), format!("Homes with no record of delivery: {count}")]
+            }
+            Self::Unreached(count) => [
+                format!("{count} 户没有送达记录，也没有参加表决"),
+                format!("Homes that did not vote and have no record of delivery: {count}"),
+            ],
+            Self::SingleTrustee => [
+                "只有一位计票受托人：他一个人就能打开每一张手机票；他丢了钥匙，手机票就无法计票",
+                "There is only one trustee, who could read every phone ballot. If their key is lost, no phone ballot can be counted",
+            ]
+            .map(str::to_owned),
+            Self::NoSpareTrustee => [
+                "有的计票受托人不能缺席：他来不了或者丢了钥匙，手机票就无法计票",
+                "The phone ballots may be impossible to count if just one trustee is absent or loses their key",
+            ]
+            .map(str::to_owned),
+            Self::OfficersMissing => [
+                "还没有上传写明主任、副主任的委员名单",
+                "The list of committee members, naming the head and the deputy, has not been uploaded",
+            ]
+            .map(str::to_owned),
+        }
+    }
+
+    /// What follows from it and what to do, in Chinese and English.
+    pub fn advice(&self) -> Option<Text<String>> {
+        let advice = match self {
+            Self::TextMissing(_) => [
+                "业主只能看到标题；发布会议公告以后不能再补",
+                "Owners see only the title, and no text can be added after the announcement",
+            ],
+            Self::TextUnadapted(_) => [
+                "请按本小区的情况改好，删去开头【】里的那一行；发布会议公告以后不能再改",
+                "Adapt the text and delete the line in brackets at its top. It cannot be changed after the announcement",
+            ],
+            Self::NoticeUnwritten(_) | Self::NoticeUnposted(..) => {
+                ["每个位置都有照片，才能证明公告贴过", "Take a photo at each place, as proof that the notice was posted"]
+            }
+            Self::PeriodsOverlap { can_be_mended: true, .. } => [
+                "请负责人在“进度”里决定：等期满再开始，写明理由照常开始，或者取消后重新公告",
+                "The chair decides under “Progress”: wait for its end, start anyway and publish the reason, or cancel and announce again",
+            ],
+            Self::PeriodsOverlap { .. } => {
+                ["请在会议记录里写明原因，备案时向街道说明", "Say why in the minutes, and explain it to the office"]
+            }
+            Self::NominationRuns(_) => {
+                ["现在公布候选人，别的业主就不能再报名", "Once the candidates are published, no more can be nominated"]
+            }
+            Self::Namesakes(_) => [
+                "请核对不是同一个人报了两次，并看看选票上是否分得清",
+                "Check that nobody was nominated twice, and that voters can tell them apart on the ballot",
+            ],
+            Self::Candidates(_) => return None,
+            Self::SeatsChanged(_) => {
+                ["请改回去，或者打开那份通知，写更正公告", "Change them back, or open that notice and write a correction"]
+            }
+            Self::PostingTight(_) => [
+                "晚了，投票就不能按时开始。来得及贴好的，可以照这个日期；来不及的，请把开始日期往后推",
+                "Otherwise voting cannot start on time. Keep the day if you can post it by then; if not, start later",
+            ],
+            Self::VotingShort(_) => {
+                return Some([
+                    format!("建议至少 {MIN_VOTING_DAYS} 天，留出第二次上门的时间"),
+                    format!("Allow at least {MIN_VOTING_DAYS} days, for a second round of visits"),
+                ]);
+            }
+            Self::SameTitle => [
+                "通知单、选票和公告都靠名字区分，请在“修改事项”里改一个名字",
+                "Slips, ballots and notices are told apart by the title. Change it under “Change the questions”",
+            ],
+            Self::PetitionLimit { earliest, .. } => {
+                return Some([
+                    format!(
+                        "发布当天就把公告贴好的，开始日期最早可以填{}。业主和街道都能看到比期限晚了多少天",
+                        say_day(*earliest)
+                    ),
+                    format!(
+                        "If the notice hangs on the day of the announcement, voting can begin as early as {earliest}. Owners and the subdistrict see how late it is"
+                    ),
+                ]);
+            }
+            Self::CandidateTrustees(_) => [
+                "是同一个人的，请重新指定：候选人不应保管开票的钥匙。全部锁定以后不能再换",
+                "If it is the same person, name somebody else: a candidate should hold no key to the count. They cannot be changed after “Lock it all”",
+            ],
+            Self::GroupLimit(_) => ["请先问街道能否延长筹备期限", "Ask the subdistrict office for more time first"],
+            Self::NoHttps => [
+                "资格码由本系统制作的，不受影响。要请独立的制作方，先让系统管理员换好网址，再锁定名册",
+                "This service can still make them. To use an authority, ask the operator for an https address before you lock the voters",
+            ],
+            Self::SmsSignature => [
+                "请今天就告诉系统管理员。报备要 5 到 10 个工作日，投票开始的日期请留出这段时间",
+                "Tell the operator today. Registration takes 5 to 10 working days, so leave that much time before voting starts",
+            ],
+            Self::OfficialPlatform(_) => [
+                "请先问街道。不能用手机投票的，在公示名册以前到“全部规则”把“投票方式”改为“电子投票只在官方平台”，再点“存为本小区的规则”",
+                "Ask the subdistrict first. If phone votes are not allowed, choose the official platform under “All rules” before you publish the roll, and save that for the estate",
+            ],
+            Self::NamedVotes(_) => [
+                "本系统记下谁投了票，不记谁选了什么。请先问街道这样算不算实名；不算的，选举以外的事项可以改用记名表决",
+                "The service records who voted, not who chose what. Ask the subdistrict whether that is enough. If not, use a signed vote, except for elections",
+            ],
+            Self::FewVoters(_) => [
+                "各户面积不同，人越少越容易推算，加密也防不住。请事先告诉业主，不要承诺保密",
+                "Flats differ in area, and encryption cannot prevent this. Tell the owners beforehand, and do not promise secrecy",
+            ],
+            Self::Undelivered(_) => [
+                "送到的请在计票完成以前登记，以后不能再补；送不到的，只有在投票截止以前才能公告送达",
+                "Record deliveries before the count is done. For homes you cannot reach, post a public notice before voting ends",
+            ],
+            Self::Unreached(_) => [
+                "计票以后不能再补登。有签收存根的请留好，备案时向街道说明",
+                "Deliveries cannot be recorded after the count. Keep the signed stubs, and explain it to the office",
+            ],
+            Self::SingleTrustee | Self::NoSpareTrustee => [
+                "建议重新指定三位，其中两位到场就能开票；全部锁定以后不能再换",
+                "Name three trustees, any two of whom can open the count. They cannot be changed after “Lock it all”",
+            ],
+            // The first meeting has its own task, which gives its date.
+            Self::OfficersMissing => [
+                "请当选的委员开首次会议；再到“备案”打印“当选名单”，分工空着的请手填，签字后上传",
+                "The new members choose a head and a deputy at their first meeting. Write that on the list under “Filing”, and upload it signed",
+            ],
+        };
+        Some(advice.map(str::to_owned))
+    }
+}

@@ -1,0 +1,74 @@
+//! Which costs of a poll are split over the units (分摊). Costs go by agreement, else by area (民法典 283).
+
+use std::fmt;
+
+use yepiao_election::outcome::Subject;
+use yepiao_election::package::{AgendaItem, Annex};
+
+/// An annex of an item with this word in its title holds shares that the owners agreed on. None are computed for that item.
+const AGREED_SHARES: &str = "约定分摊";
+
+/// An amount that is split over the units by area.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Cost {
+    /// The item's position.
+    pub item: usize,
+    /// The offer's position, if the item is a choice.
+    pub offer: Option<usize>,
+    /// The matter's title or the offer's name.
+    pub name: String,
+    /// In fen.
+    pub amount: u64,
+}
+
+/// Whether the owners pay for this, themselves or from their fund. The price of a property company is no such cost.
+const fn is_shared(subject: Subject) -> bool {
+    matches!(subject, Subject::UseOfFund | Subject::RaisingOfFund | Subject::Rebuilding)
+}
+
+fn has_agreed_shares(annexes: &[Annex]) -> bool {
+    annexes.iter().any(|annex| annex.title.contains(AGREED_SHARES))
+}
+
+/// The costs in the order of the ballot.
+pub fn list_costs(items: &[AgendaItem]) -> Vec<Cost> {
+    let mut costs = Vec::new();
+    for (position, item) in items.iter().enumerate().filter(|(_, item)| is_shared(item.subject())) {
+        let to_cost =
+            |offer, name: &str, amount: Option<u64>| Some(Cost { item: position, offer, name: name.to_owned(), amount: amount? });
+        match item {
+            AgendaItem::Matter(matter) if !has_agreed_shares(&matter.annexes) => {
+                costs.extend(to_cost(None, &matter.title, matter.amount));
+            }
+            AgendaItem::Choice(choice) if !has_agreed_shares(&choice.annexes) => {
+                let offers = choice.offers.iter().enumerate();
+                costs.extend(offers.filter_map(|(index, offer)| to_cost(Some(index), &offer.name, offer.amount)));
+            }
+            AgendaItem::Matter(_) | AgendaItem::Choice(_) | AgendaItem::Committee(_) => {}
+        }
+    }
+    costs
+}
+
+/// The sentence that states a matter's amount on paper, and where the shares are. `None` for an item without an amount.
+pub fn describe_amount(item: &AgendaItem) -> Option<String> {
+    let AgendaItem::Matter(matter) = item else { return None };
+    let shares = match (is_shared(matter.subject), has_agreed_shares(&matter.annexes)) {
+        (false, _) => "",
+        (true, false) => "按专有部分面积分摊，各户的预计金额见会议公告所附的分摊表。",
+        (true, true) => "各户按约定分摊，见附件。",
+    };
+    Some(format!("金额：{} 元。{shares}", Yuan(matter.amount?)))
+}
+
+/// An amount in fen as it is printed: yuan with two decimals, `"12,000.50"`.
+#[derive(Debug, Clone, Copy)]
+pub struct Yuan(pub u64);
+
+impl fmt::Display for Yuan {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let digits: Vec<char> = self.0.div_euclid(100).to_string().chars().collect();
+        let groups: Vec<String> = digits.rchunks(3).rev().map(String::from_iter).collect();
+        write!(f, "{}.{:02}", groups.join(","), self.0.rem_euclid(100))
+    }
+}

@@ -1,0 +1,34 @@
+//! A question of a list.
+
+use serde::{Deserialize, Serialize};
+use yepiao_election::evidence::count::{Answer, Line, Totals, add_up};
+use yepiao_election::outcome::OutcomeFault;
+
+/// A question with fixed options.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Question {
+    pub text: String,
+    pub options: Vec<String>,
+    /// Whether an owner may choose more than one option. Only a survey has such questions.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub allows_several: bool,
+}
+
+impl Question {
+    /// The text as it stands beside totals, which can add up to more than answered.
+    pub fn label(&self) -> String {
+        format!("{}{}", self.text, if self.allows_several { "（可多选）" } else { "" })
+    }
+
+    /// The chosen options in words. `None` if the question was skipped.
+    pub fn name_choices(&self, answer: &Answer) -> Option<String> {
+        let names: Vec<&str> =
+            answer.options().iter().filter_map(|option| self.options.get(*option)).map(String::as_str).collect();
+        (!names.is_empty()).then(|| names.join("；"))
+    }
+}
+
+/// Adds up the lines that count. `areas` has the area of each voter of the roll.
+pub fn count(questions: &[Question], areas: &[u64], lines: &[Line<'_>]) -> Result<Totals, OutcomeFault> {
+    add_up(questions.iter().map(|question| question.options.len()), areas, lines)
+}

@@ -1,0 +1,69 @@
+//! The table that is handed in, and the file whose digest is published.
+
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+use yepiao_election::package::Part;
+use yepiao_election::roll::UnitAddress;
+use yepiao_election::weight::SquareMetres;
+
+use super::{Answer, LineMark, Question, Way};
+
+/// A voter whose line counts.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct TableRow {
+    pub units: Vec<UnitAddress>,
+    /// The names of all right holders.
+    pub name: String,
+    pub area: u64,
+    pub answers: Vec<Answer>,
+    /// When the owner signed.
+    pub at: i64,
+    pub way: Way,
+    #[serde(default)]
+    pub marks: Vec<LineMark>,
+}
+
+impl TableRow {
+    /// `手机`, or with marks `手机（号码改过）`.
+    pub fn describe_way(&self) -> String {
+        let marks: Vec<&str> = self.marks.iter().copied().map(LineMark::name).collect();
+        if marks.is_empty() { self.way.name().to_owned() } else { format!("{}（{}）", self.way.name(), marks.join("；")) }
+    }
+}
+
+/// `3栋1单元101`.
+pub fn label_unit(unit: &UnitAddress) -> String {
+    format!("{}{}", Part { building: unit.building.clone(), stair: Some(unit.stair.clone()) }.label(), unit.room)
+}
+
+/// Writes the table as CSV that Excel opens. Each row comes with its local date. Without `salt`, the neighbours of a small stair
+/// could try all answers against the published digest.
+pub fn write_csv(title: &str, questions: &[Question], rows: &[(&TableRow, Date)], salt: &str) -> String {
+    let labels: Vec<String> = questions.iter().map(Question::label).collect();
+    let mut head = vec!["房号", "姓名", "面积（平方米）"];
+    head.extend(labels.iter().map(String::as_str));
+    head.extend(["日期", "方式"]);
+    let mut text = format!("\u{feff}{}{}", write_line(&[title]), write_line(&head));
+    for (row, date) in rows {
+        let units: Vec<String> = row.units.iter().map(label_unit).collect();
+        let (units, area, date) = (units.join("、"), SquareMetres(row.area).to_string(), date.to_string());
+        let way = row.describe_way();
+        let answers = questions.iter().zip(&row.answers);
+        let choices: Vec<String> = answers.map(|(question, answer)| question.name_choices(answer).unwrap_or_default()).collect();
+        let mut cells = vec![units.as_str(), row.name.as_str(), area.as_str()];
+        cells.extend(choices.iter().map(String::as_str));
+        cells.extend([date.as_str(), way.as_str()]);
+        text.push_str(&write_line(&cells));
+    }
+    text.push_str(&write_line(&["随机数（使别人不能从校验码猜出内容）", salt]));
+    text
+}
+
+fn write_line(cells: &[&str]) -> String {
+    let quote = |cell: &&str| {
+        // A spreadsheet would run such a cell as a formula.
+        let guard = if cell.starts_with(['=', '+', '-', '@']) { "'" } else { "" };
+        format!("\"{guard}{}\"", cell.replace('"', "\"\""))
+    };
+    format!("{}\r\n", cells.iter().map(quote).collect::<Vec<_>>().join(","))
+}

@@ -1,0 +1,154 @@
+//! A meeting of the owners' committee: whether enough came, and what it has resolved.
+//!
+//! Both are counted against all members, not those present. Only who came can agree, unless the place lets absent members vote;
+//! they never count as present. In a matter of the owners, the committee can only resolve to put it to them.
+
+pub mod powers;
+pub mod words;
+
+#[cfg(test)]
+mod tests;
+
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+
+use crate::duties::{Fraction, Law};
+
+/// What is announced before a meeting, apart from its day.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Plan {
+    /// Such as `19:00`.
+    pub time: String,
+    pub place: String,
+    pub agenda: Vec<String>,
+    /// The day on which members demanded this meeting, if they did.
+    #[serde(default, with = "crate::term::day::optional")]
+    pub demanded_on: Option<Date>,
+}
+
+/// A member on the day of a meeting.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Attendee {
+    pub id: String,
+    pub name: String,
+    /// As papers say it: 主任.
+    pub office: String,
+    pub is_present: bool,
+    /// The day on which the member had left, as known when the minutes were entered. They still count, because that was posted
+    /// only after the meeting.
+    #[serde(default, with = "crate::term::day::optional")]
+    pub left_on: Option<Date>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Resolution {
+    pub text: String,
+    /// Ids of members, each once.
+    pub agreed: Vec<String>,
+    /// Ids of the members who voted against. Those present who did neither have abstained. `None` if only the votes in favour
+    /// were recorded.
+    #[serde(default)]
+    pub opposed: Option<Vec<String>>,
+    /// Whether only the owners can decide it, so that it is a motion to the assembly (提请业主大会表决).
+    #[serde(default)]
+    pub is_owners_matter: bool,
+}
+
+impl Resolution {
+    /// 弃权. `false` for everybody if only the votes in favour were recorded.
+    pub(crate) fn has_abstained(&self, member: &Attendee) -> bool {
+        member.is_present
+            && !self.agreed.contains(&member.id)
+            && self.opposed.as_ref().is_some_and(|ids| !ids.contains(&member.id))
+    }
+}
+
+/// How many members a meeting needs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Needed {
+    pub present: usize,
+    pub agreed: usize,
+    /// How many would have to agree if empty seats counted. No text that was read says whether they do.
+    pub agreed_of_seats: usize,
+}
+
+impl Needed {
+    pub fn new(law: &Law, members: usize, seats: usize) -> Self {
+        // A committee that has to be elected anew decides nothing: it would need more members than it has.
+        let present =
+            if law.has_too_few(members, seats) { law.too_few.value.least_of(seats) } else { law.quorum.value.least_of(members) };
+        Self {
+            present: present.max(1),
+            agreed: law.majority.value.least_of(members).max(1),
+            agreed_of_seats: law.majority.value.least_of(seats.max(members)).max(1),
+        }
+    }
+}
+
+/// What a meeting has done. It keeps the members and the numbers of its day, so that neither a later change of the committee nor
+/// of the law changes a verdict.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Minutes {
+    pub seats: usize,
+    pub members: Vec<Attendee>,
+    pub needed: Needed,
+    /// Who else came 列席. May be empty.
+    pub guests: String,
+    /// What was said. It is in the minutes, and not in the public notice. May be empty.
+    #[serde(default)]
+    pub discussion: String,
+    pub resolutions: Vec<Resolution>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Verdict {
+    Passed,
+    /// Passed by the members who are left, but not if empty seats count.
+    PassedWithSeatsEmpty,
+    NotPassed,
+    TooFewPresent,
+}
+
+impl Minutes {
+    pub(crate) fn count_present(&self) -> usize {
+        self.members.iter().filter(|member| member.is_present).count()
+    }
+
+    pub(crate) fn is_quorate(&self) -> bool {
+        self.count_present() >= self.needed.present
+    }
+
+    pub fn decide(&self, resolution: &Resolution) -> Verdict {
+        match resolution.agreed.len() {
+            _ if !self.is_quorate() => Verdict::TooFewPresent,
+            agreed if agreed < self.needed.agreed => Verdict::NotPassed,
+            agreed if agreed < self.needed.agreed_of_seats => Verdict::PassedWithSeatsEmpty,
+            _ => Verdict::Passed,
+        }
+    }
+
+    pub fn has_passed_any(&self) -> bool {
+        self.resolutions
+            .iter()
+            .any(|resolution| matches!(self.decide(resolution), Verdict::Passed | Verdict::PassedWithSeatsEmpty))
+    }
+}
+
+/// How often a member stayed away from the meetings that were held while they had a seat.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Absence {
+    pub missed: usize,
+    pub meetings: usize,
+}
+
+impl Absence {
+    pub fn count(member: &str, meetings: &[Minutes]) -> Self {
+        let seats = meetings.iter().flat_map(|minutes| &minutes.members).filter(|attendee| attendee.id == member);
+        Self { missed: seats.clone().filter(|attendee| !attendee.is_present).count(), meetings: seats.count() }
+    }
+
+    pub fn reaches(self, limit: Fraction) -> bool {
+        self.missed > 0 && limit.is_reached(self.missed, self.meetings)
+    }
+}

@@ -1,0 +1,55 @@
+//! How often a phone gets a code. Carriers pass on one code a minute to a phone number, five an hour and ten a day, and drop the
+//! others without a word. So codes to one number wait for their turn, whoever asked for them.
+
+use yepiao_election::time::{DAY_MS, HOUR_MS};
+
+/// Codes that carriers pass on, and the time in which they do, in milliseconds.
+const LIMITS: [(usize, i64); 3] = [(1, 60_000), (5, HOUR_MS), (KEPT, DAY_MS)];
+/// Codes that matter for the next turn.
+pub const KEPT: usize = 10;
+/// Added to each time, in milliseconds: one code may be on its way a little longer than the next.
+const MARGIN: i64 = 2_000;
+
+/// When the next code to a phone can go out, from `now` on. `turns`: when the last ones went out or will go out, in ascending order.
+pub fn next_turn(turns: &[i64], now: i64) -> i64 {
+    let turns = || turns.iter().rev();
+    let free = LIMITS.iter().filter_map(|(most, within)| {
+        let nth = turns().nth(most.saturating_sub(1))?;
+        Some(nth.saturating_add(*within).saturating_add(MARGIN))
+    });
+    free.fold(now, i64::max)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SECOND: i64 = 1_000;
+
+    /// The turns of so many codes that are all asked for at once.
+    fn turns(codes: usize) -> Vec<i64> {
+        let mut turns = Vec::new();
+        for _ in 0..codes {
+            turns.push(next_turn(&turns, 0));
+        }
+        turns
+    }
+
+    #[test]
+    fn carriers_get_no_more_than_they_pass_on() {
+        let turns = turns(25);
+        assert_eq!((turns[0], turns[1]), (0, 62 * SECOND));
+        for (most, within) in LIMITS {
+            assert!(turns.windows(most + 1).all(|some| some[most] - some[0] > within), "{most}: {turns:?}");
+        }
+        assert!(turns[4] < 5 * 62 * SECOND && turns[5] > HOUR_MS && turns[9] < 2 * HOUR_MS && turns[10] > DAY_MS, "{turns:?}");
+    }
+
+    #[test]
+    fn after_a_pause_a_code_goes_out_at_once() {
+        assert_eq!(next_turn(&[], 7), 7);
+        assert_eq!(next_turn(&[0], 62 * SECOND), 62 * SECOND);
+        assert_eq!(next_turn(&turns(10), 26 * HOUR_MS), 26 * HOUR_MS);
+        assert_eq!(next_turn(&[i64::MAX], 0), i64::MAX);
+    }
+}

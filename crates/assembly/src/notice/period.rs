@@ -1,0 +1,84 @@
+//! Checks that the days in a notice are long enough for its legal period.
+
+use jiff::civil::Date;
+use yepiao_election::rules::{Calendar, CalendarFault, DayUnit, Period, Rules};
+
+use super::draft::spoken;
+use super::{Kind, Notice};
+
+/// A fault of the days in a notice.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+pub enum PeriodFault {
+    /// The publication, or the time for comments, would end too early.
+    #[error("it has to last to the end of {0} at least")]
+    TooShort(Date),
+    /// The voting would begin before the notice has hung long enough (物业管理条例 14).
+    #[error("the voting may begin after {0} at the earliest")]
+    BeginsTooEarly(Date),
+    /// A date cannot be computed.
+    #[error("{0}")]
+    Calendar(#[from] CalendarFault),
+}
+
+impl PeriodFault {
+    /// Chinese and English.
+    pub fn words(&self) -> [String; 2] {
+        let chinese = match self {
+            Self::TooShort(day) => format!("按规则要公示到 {} 24:00", spoken(*day)),
+            Self::BeginsTooEarly(day) => format!("公告期到 {} 24:00 才满，投票不能更早开始", spoken(*day)),
+            Self::Calendar(CalendarFault::NoTable(year)) => {
+                return [
+                    format!("还没有 {year} 年的放假安排，期限暂时只按周末算。最后一天遇到节假日的，请把日期往后改。"),
+                    format!(
+                        "The holidays of {year} are not known yet, so the period is provisional and counts only weekends. If its \
+                         last day is a holiday, choose a later one."
+                    ),
+                ];
+            }
+            Self::Calendar(fault) => return fault.words(),
+        };
+        [chinese, self.to_string()]
+    }
+}
+
+/// The last day of the period that this kind needs, if it hangs from `posted` on; `None` if it needs none.
+pub fn last_day(kind: Kind, posted: Date, rules: &Rules) -> Result<Option<Date>, CalendarFault> {
+    let Some(period) = length(kind, rules) else { return Ok(None) };
+    let calendar: &Calendar = &rules.calendar.value;
+    calendar.last_day(posted, period).map(Some)
+}
+
+/// Like [`last_day`], but in a year whose holidays the rules lack, only weekends rest.
+pub(crate) fn provisional_last_day(kind: Kind, posted: Date, rules: &Rules) -> Result<Option<Date>, CalendarFault> {
+    length(kind, rules).map(|period| rules.calendar.value.provisional_last_day(posted, period)).transpose()
+}
+
+/// Checks the window of a notice that hangs from `posted` on.
+pub fn check(notice: &Notice, posted: Date, rules: &Rules) -> Result<(), PeriodFault> {
+    let (Some(last_day), Some(window)) = (last_day(notice.kind, posted, rules)?, notice.window) else { return Ok(()) };
+    match notice.kind {
+        // Its window is the voting, which comes after the period.
+        Kind::Meeting if window.from <= last_day => Err(PeriodFault::BeginsTooEarly(last_day)),
+        Kind::Meeting => Ok(()),
+        _ if window.until < last_day => Err(PeriodFault::TooShort(last_day)),
+        _ => Ok(()),
+    }
+}
+
+/// What holds if a notice is hung late. Its end does not simply move by the delay, because the printed one may follow a holiday.
+pub(super) fn describe_late_posting(kind: Kind, rules: &Rules) -> String {
+    let Some(Period { count, unit }) = length(kind, rules) else { return String::new() };
+    let unit = if unit == DayUnit::WorkingDays { "个工作日" } else { "天" };
+    format!("晚贴出的，贴好以后仍要公示满 {count} {unit}。")
+}
+
+fn length(kind: Kind, rules: &Rules) -> Option<Period> {
+    use crate::course::LegalPeriod;
+    Some(match kind.period()? {
+        LegalPeriod::Roll => rules.roll_publish_days.value,
+        LegalPeriod::Candidates => rules.candidate_publish_days.value,
+        LegalPeriod::Notice => rules.notice_days.value,
+        LegalPeriod::ResultComment => rules.result_comment_days.value,
+        LegalPeriod::VoteWindow | LegalPeriod::ResultPublish | LegalPeriod::Filing => return None,
+    })
+}

@@ -1,0 +1,128 @@
+//! The sentences in which a notice must not be wrong: how votes are counted and what silence means.
+
+use yepiao_election::outcome::{Language, Majority};
+use yepiao_election::package::{Agenda, AgendaItem, CommitteeItem, Package};
+use yepiao_election::rules::{NonResponse, Ranking, Rules, TieRule};
+
+use super::choice::choice_words;
+
+const QUORUM: &str = "须由专有部分面积占比三分之二以上且人数占比三分之二以上的业主参与表决。";
+
+/// 计票规则, from the items: who has to take part, and what majority each item needs (民法典 278).
+pub fn counting_words(language: Language, package: &Package) -> String {
+    describe_counting(language, &package.into())
+}
+
+/// [`counting_words`] for a package of either version.
+pub(super) fn describe_counting(language: Language, package: &Agenda) -> String {
+    let mut text = match language {
+        Language::Chinese => format!("按人数和专有部分面积分别计算。{QUORUM}"),
+        Language::English => {
+            "People and exclusive floor area are counted apart. At least two thirds of both have to take part.".to_owned()
+        }
+    };
+    for item in &package.items {
+        let (title, majority) = (item.title(), item.subject().majority());
+        text.push_str(&match (language, item, majority) {
+            (Language::Chinese, AgendaItem::Committee(item), _) => {
+                format!("\n{title}：候选人得到参与表决面积过半数且人数过半数同意的，按名次当选，应选 {} 人。", item.seats)
+            }
+            (Language::English, AgendaItem::Committee(item), _) => {
+                format!("\n{title}: with more than half of both of those who took part, elected by rank; {} seats.", item.seats)
+            }
+            (Language::Chinese, AgendaItem::Choice(_), _) => format!("\n{title}：{}。", choice_words(majority)),
+            (Language::Chinese, _, Majority::Ordinary) => format!("\n{title}：须经参与表决面积过半数且人数过半数同意。"),
+            (Language::Chinese, _, Majority::Special) => {
+                format!("\n{title}：须经参与表决面积四分之三以上且人数四分之三以上同意。")
+            }
+            (Language::English, _, Majority::Ordinary) => format!("\n{title}: more than half of both of those who took part."),
+            (Language::English, _, Majority::Special) => {
+                format!("\n{title}: at least three quarters of both of those who took part.")
+            }
+        });
+    }
+    text
+}
+
+/// The same for a notice that has numbered the items: those with one rule share a sentence.
+pub(super) fn counting_words_by_number(package: &Agenda) -> String {
+    let rule = |item: &AgendaItem| match item {
+        AgendaItem::Committee(_) => "候选人得到参与表决面积过半数且人数过半数同意的，按名次当选",
+        AgendaItem::Choice(choice) => choice_words(choice.subject.majority()),
+        AgendaItem::Matter(_) => match item.subject().majority() {
+            Majority::Ordinary => "须经参与表决面积过半数且人数过半数同意",
+            Majority::Special => "须经参与表决面积四分之三以上且人数四分之三以上同意",
+        },
+    };
+    let mut groups: Vec<(&str, Vec<String>)> = Vec::new();
+    for (number, rule) in (1_u32..).zip(package.items.iter().map(rule)) {
+        match groups.iter_mut().find(|(known, _)| *known == rule) {
+            Some((_, numbers)) => numbers.push(number.to_string()),
+            None => groups.push((rule, vec![number.to_string()])),
+        }
+    }
+    let sentences = groups.iter().map(|(rule, numbers)| format!("第{}项，{rule}。", numbers.join("、")));
+    std::iter::once(QUORUM.to_owned()).chain(sentences).collect()
+}
+
+/// How candidates and offers are ranked.
+pub(super) const fn order_words(rules: &Rules) -> &'static str {
+    match rules.ranking.value {
+        Ranking::PeopleThenArea => "先比得票人数，再比面积",
+        Ranking::AreaThenPeople => "先比得票面积，再比人数",
+        Ranking::SumOfRatios => "按得票人数占比与面积占比之和排列",
+    }
+}
+
+/// How candidates are ranked, and what decides a tie.
+pub(super) fn ranking_words(rules: &Rules) -> String {
+    let order = order_words(rules);
+    let tie = match rules.tie.value {
+        TieRule::Revote => "再次投票",
+        TieRule::Lot => "抽签",
+    };
+    format!("候选人的名次{order}；并列而影响当选的，{tie}决定。")
+}
+
+/// How many have to be elected for a committee to come about. Empty for a by-election, where any number will do.
+pub(super) fn describe_least_number(item: &CommitteeItem, rules: &Rules) -> String {
+    match item.committee(rules).least {
+        0 | 1 => String::new(),
+        least => format!("得票过半的不足 {least} 人，业主委员会不能产生。"),
+    }
+}
+
+/// Whether a signed sentence is about the other reading of blank and invalid ballots.
+pub(super) fn is_comparison(sentence: &str) -> bool {
+    sentence.starts_with("对照")
+}
+
+/// An item's signed sentences as a paper says them: those on the result, and those on the other reading.
+///
+/// Where no committee came about, the signed sentences call those with both majorities 当选.
+/// Verifiers compare them byte for byte, so they cannot be changed, but owners would take those candidates for members.
+pub fn reword_for_paper<'s>(sentences: impl IntoIterator<Item = &'s str>) -> (Vec<String>, Vec<&'s str>) {
+    const FAILURE: &str = "不足最低人数，业主委员会未能产生。";
+    let (comparison, sentences): (_, Vec<&str>) = sentences.into_iter().partition(|sentence| is_comparison(sentence));
+    let has_failed = sentences.iter().any(|sentence| sentence.ends_with(FAILURE));
+    let reword = |sentence: &str| match sentence {
+        _ if !has_failed => sentence.to_owned(),
+        _ if sentence.ends_with(FAILURE) => sentence.replace("，当选 ", "，得票过半的 ") + "得票过半的也不就任，要重新选举。",
+        _ => sentence.replace("，当选（民法典第二百七十八条）", "，因为不足最低人数，不就任"),
+    };
+    (sentences.into_iter().map(reword).collect(), comparison)
+}
+
+/// 不投票的后果.
+pub const fn silence_words(language: Language, rule: NonResponse) -> &'static str {
+    match (language, rule) {
+        (Language::Chinese, NonResponse::NotParticipating) => "没有投票的，不计入参与表决，也不算同意。",
+        (Language::Chinese, NonResponse::FollowsMajority) => {
+            "没有投票的，不计入参与表决。按议事规则，选票已送达而没有投票的，另行统计时计入多数意见，该统计单独公布。"
+        }
+        (Language::English, NonResponse::NotParticipating) => "Who does not vote does not take part and is not in favour.",
+        (Language::English, NonResponse::FollowsMajority) => {
+            "Who does not vote does not take part. By the rules of procedure a second, separate count adds those who were handed a ballot to the majority."
+        }
+    }
+}

@@ -1,0 +1,218 @@
+//! The cells of one row by field, and their masked form for display.
+
+use yepiao_election::roll::masked_name;
+
+use super::field::Field;
+use super::habits::Habits;
+use super::layout::{Layout, Mark, Role};
+use super::sheet::{Cell, Line};
+use super::value::{identity, owner, phone, width};
+
+/// The cells of a row by field.
+pub(super) struct Cells<'a> {
+    pub(super) layout: &'a Layout,
+    pub(super) habits: &'a Habits,
+    line: &'a Line,
+    /// Texts that a person gave instead.
+    fixes: Vec<(Field, &'a str)>,
+}
+
+impl<'a> Cells<'a> {
+    pub(super) const fn new(layout: &'a Layout, habits: &'a Habits, line: &'a Line, fixes: Vec<(Field, &'a str)>) -> Self {
+        Self { layout, habits, line, fixes }
+    }
+
+    /// Reads a text instead of a field's cell.
+    pub(super) fn replace(&mut self, field: Field, text: &'a str) {
+        self.fixes.push((field, text));
+    }
+
+    /// The cells with content in the columns of a role, with their headings.
+    pub(super) fn with_role(&self, field: Field, role: Role) -> impl Iterator<Item = (&'a str, &'a Cell)> {
+        let (layout, line) = (self.layout, self.line);
+        let cells = layout
+            .with_role(field, role)
+            .filter_map(move |index| Some((layout.columns.get(index)?.heading.as_str(), line.cell(index)?)));
+        cells.filter(|(_, cell)| !cell.is_blank())
+    }
+
+    /// The further owners that this row names in columns of their own. None if a person typed the owners.
+    pub(super) fn co_owners(&self) -> Vec<Role> {
+        let is_named = |role: &Role| {
+            let name = width::tight(&self.own_cell(Field::Name, *role).text);
+            let is_first = name == width::tight(&self.own_cell(Field::Name, Role::Whole).text);
+            name.contains(char::is_alphabetic) && !owner::is_word(&name) && !name.contains("单独") && !is_first
+        };
+        self.layout.co_owners().filter(|_| !self.is_typed(Field::Name)).filter(is_named).collect()
+    }
+
+    /// The cell of a field. Names, numbers and shares of co-owners follow the first owner's, as if all stood in one cell.
+    pub(super) fn cell(&self, field: Field) -> Cell {
+        if let Some((_, text)) = self.fixes.iter().rev().find(|(fixed, _)| *fixed == field) {
+            return Cell::text(*text);
+        }
+        let mut cell = self.own_cell(field, Role::Whole);
+        if matches!(field, Field::Name | Field::IdNumber | Field::Share) {
+            // A missing number keeps its place, so that the others stay with their owners.
+            let text = |cell: Cell| if field == Field::IdNumber && numbers(&cell).is_empty() { "无".into() } else { cell.text };
+            for role in self.co_owners() {
+                let further = text(self.own_cell(field, role));
+                if !further.is_empty() {
+                    cell = Cell::text(format!("{}、{further}", text(cell)));
+                }
+            }
+        }
+        cell
+    }
+
+    /// Of several columns the first with content.
+    pub(super) fn own_cell(&self, field: Field, role: Role) -> Cell {
+        let mut cells = self.with_role(field, role).map(|(_, cell)| cell);
+        let first = cells.next().cloned().unwrap_or_default();
+        // A column for cards and one for companies; whoever has both numbers is asked about.
+        match cells.next().filter(|_| field == Field::IdNumber) {
+            Some(second) if second.text != first.text => Cell::text(format!("{}、{}", first.text, second.text)),
+            _ => first,
+        }
+    }
+
+    /// What the file says against the row.
+    pub(super) fn mark(&self) -> Option<Mark> {
+        self.layout.marks.get(&self.line.number).copied()
+    }
+
+    /// All remarks. Those from other columns than 备注 have their heading, without which `是` says nothing.
+    pub(super) fn remarks(&self) -> String {
+        let headed = [Role::Standing, Role::Relation].into_iter().flat_map(|role| self.with_role(Field::Remark, role));
+        let headed = headed.map(|(heading, cell)| match heading {
+            "" => cell.text.trim().to_owned(),
+            _ => format!("{heading}：{}", cell.text.trim()),
+        });
+        let all = [self.all(Field::Remark)].into_iter().chain(headed);
+        all.filter(|text| !text.is_empty()).collect::<Vec<_>>().join("；")
+    }
+
+    /// Whether a person gave the text of a field.
+    pub(super) fn is_typed(&self, field: Field) -> bool {
+        self.fixes.iter().any(|(fixed, _)| *fixed == field)
+    }
+
+    pub(super) fn text(&self, field: Field) -> String {
+        self.cell(field).text
+    }
+
+    /// The content of all columns of a field.
+    pub(super) fn all(&self, field: Field) -> String {
+        if self.is_typed(field) {
+            return self.text(field);
+        }
+        let texts = self.layout.of(field).filter_map(|column| self.line.cell(column)).map(|cell| cell.text.trim());
+        texts.filter(|text| !text.is_empty()).collect::<Vec<_>>().join("/")
+    }
+}
+
+/// The numbers of a cell: divided by marks, and by spaces if every part is as long as a number.
+pub(super) fn numbers(cell: &Cell) -> Vec<String> {
+    if !cell.is_empty() && cell.text.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
+        return apart(cell.text.clone());
+    }
+    let text = width::plain(&cell.text.replace(['\n', '\r'], "、"));
+    let mut numbers = Vec::new();
+    for part in text.split(['、', ',', ';', '/', '|', '\\', '&', '和', '与', '及']) {
+        let words: Vec<&str> = part.split([' ', '+']).filter(|word| !word.is_empty()).collect();
+        if words.len() > 1 && words.iter().all(|word| word.len() >= 15) {
+            numbers.extend(words.into_iter().map(str::to_owned));
+        } else if !words.is_empty() {
+            numbers.extend(apart(part.replace(' ', "")));
+        }
+    }
+    numbers
+}
+
+/// Splits two card numbers that were written together, if both check digits are right.
+fn apart(number: String) -> Vec<String> {
+    match number.split_at_checked(18) {
+        Some((first, second)) if identity::is_card(second) && identity::is_card(first) => {
+            vec![first.to_owned(), second.to_owned()]
+        }
+        _ => vec![number],
+    }
+}
+
+/// A cell of a row, whole.
+#[derive(Clone, PartialEq, Eq)]
+pub struct RowCell {
+    /// As the spreadsheet program names the column.
+    pub letter: String,
+    /// The column's heading as written.
+    pub heading: String,
+    /// The field that the column was recognised as.
+    pub field: Option<Field>,
+    /// The cell's text; for a merged cell that of its first line.
+    pub text: String,
+}
+
+/// All cells of a line with content.
+pub(super) fn whole(layout: &Layout, line: &Line) -> Vec<RowCell> {
+    let cells = layout.columns.iter().zip(&line.cells).filter(|(_, cell)| !cell.text.trim().is_empty());
+    let cells = cells.map(|(column, cell)| RowCell {
+        letter: column.letter.clone(),
+        heading: column.heading.clone(),
+        field: column.field,
+        text: cell.text.clone(),
+    });
+    cells.collect()
+}
+
+/// A text of [`Waiting`](super::Waiting) or [`Correction`](super::Correction) for somebody who does not need to know whom it is
+/// about: names are cut to the first character and remarks are left out. Organisations and words that are not a name
+/// (`空置`) stay.
+pub fn discreet(column: Option<Field>, text: &str) -> String {
+    match column {
+        Some(Field::Name | Field::Representative | Field::Guardian) if !owner::is_word(text) => {
+            let names = text.split(['、', '，', ',', ';', '；', '/', '\n']).map(str::trim).filter(|name| !name.is_empty());
+            names.map(discreet_name).collect::<Vec<_>>().join("、")
+        }
+        Some(Field::Remark) if !text.is_empty() => "**".into(),
+        Some(Field::Certificate) => identity::masked(text),
+        _ => text.to_owned(),
+    }
+}
+
+/// A person's name masked, an organisation's whole. What stands behind an organisation's name is left out, because it may name a person.
+pub fn discreet_name(name: &str) -> String {
+    let first = name.split_whitespace().next().unwrap_or_default();
+    let bare = first.strip_suffix([')', '）']).and_then(|rest| rest.rsplit_once(['(', '（'])).map_or(first, |(bare, _)| bare);
+    if owner::is_organisation(bare) { bare.to_owned() } else { masked_name(name, None) }
+}
+
+/// A text for display: numbers of cards and phones are masked, in whatever column they were written.
+pub(super) fn shown(column: Option<Field>, text: &str) -> String {
+    let text: String = text.chars().take(200).collect();
+    match column {
+        Some(Field::Phone) => phone::masked(&text),
+        Some(field) if field.is_secret() => identity::masked(&text),
+        Some(Field::Certificate) => text,
+        // Somebody may have written the number into another column.
+        _ if text.bytes().filter(u8::is_ascii_digit).count() >= 11 => identity::masked(&text),
+        _ => text,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn people_are_masked_and_organisations_are_not() {
+        for (cell, shown) in [
+            ("王小明、长春示范商贸有限公司", "王**、长春示范商贸有限公司"),
+            ("示范（长春）置业有限公司", "示范（长春）置业有限公司"),
+            ("长春示范商贸有限公司（王小明）", "长春示范商贸有限公司"),
+            ("王小明（示范商贸有限公司）", "王**"),
+            ("王小明 示范商贸有限公司", "王**"),
+        ] {
+            assert_eq!(discreet(Some(Field::Name), cell), shown);
+        }
+    }
+}

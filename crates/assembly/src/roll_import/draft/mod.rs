@@ -1,0 +1,247 @@
+//! Reads one line of a sheet: its values, its automatic corrections, and why it needs a decision.
+
+mod owners;
+mod unit;
+
+use jiff::civil::Date;
+use yepiao_election::roll::{AreaBasis, DeveloperHolding, Identity, UnitAddress, UnitUse};
+
+pub(super) use self::unit::RowAbove;
+use super::cells::{Cells, shown};
+use super::code::{Correction, Repair, RowCode, RowPosition, Waiting};
+use super::doubt::Doubts;
+use super::field::Field;
+use super::layout::{Mark, Role, tells_change};
+use super::section::Section;
+use super::value::area::{Area, area, has_decimal_comma};
+use super::value::owner::{self, Owners};
+use super::value::relation::{Relation, relation};
+use super::value::{width, word};
+
+/// One owner of a row.
+#[derive(Clone, PartialEq, Eq)]
+pub(super) struct Owner {
+    pub(super) name: String,
+    pub(super) identity: Option<Identity>,
+    pub(super) share: Option<String>,
+    pub(super) phones: Vec<String>,
+}
+
+/// A row, as far as it can be read by itself.
+pub(super) struct Draft {
+    pub(super) at: RowPosition,
+    pub(super) address: UnitAddress,
+    /// The part of the estate; it goes into the building's name when all rows are read.
+    pub(super) part: String,
+    /// The floor as written, unless it is part of the room already.
+    pub(super) level: String,
+    /// The building comes from a title or a sheet's name.
+    pub(super) titled: bool,
+    /// The row has no stair and no room written in it.
+    pub(super) roomless: bool,
+    pub(super) villa: bool,
+    /// The use that the row names.
+    pub(super) purpose: Option<UnitUse>,
+    /// The use by the title above the row or by its place's name.
+    presumed: UnitUse,
+    /// The title above the row speaks of parking.
+    titled_parking: bool,
+    /// What the file says about the person, if it lists more people than owners.
+    pub(super) relation: Option<Relation>,
+    pub(super) area: Option<u64>,
+    pub(super) basis: Option<AreaBasis>,
+    /// What the cell says, understood or not.
+    pub(super) basis_text: String,
+    pub(super) certificate: String,
+    pub(super) owners: Vec<Owner>,
+    pub(super) developer: Option<DeveloperHolding>,
+    /// The name is a word for the developer.
+    pub(super) nicknamed: bool,
+    pub(super) representative: Option<String>,
+    pub(super) guardian: Option<String>,
+    /// The room is what a person typed, not what the file says.
+    pub(super) room_typed: bool,
+    /// The row says that several own the unit: by its words, or because its place is merged with the row above.
+    pub(super) co_owned: bool,
+    /// A remark speaks of a sale, so another row of the unit may be its former owner.
+    pub(super) resold: bool,
+    /// All remarks, to be shown beside a question.
+    pub(super) remarks: String,
+    pub(super) doubts: Doubts,
+    pub(super) waits: Vec<Waiting>,
+    pub(super) corrections: Vec<Correction>,
+    /// Confirmed by a person.
+    pub(super) confirmed: Vec<RowCode>,
+    /// Codes that a confirmation was used for.
+    pub(super) used: Vec<RowCode>,
+}
+
+/// Reads a row.
+pub(super) fn draft(
+    at: RowPosition,
+    cells: &Cells<'_>,
+    above: &mut RowAbove,
+    confirmed: Vec<RowCode>,
+    section: &Section,
+    today: Date,
+) -> Draft {
+    let remarks = cells.remarks();
+    let mut draft = Draft {
+        at,
+        address: UnitAddress { building: String::new(), stair: String::new(), room: String::new() },
+        part: String::new(),
+        level: String::new(),
+        titled: false,
+        roomless: false,
+        villa: [Field::Building, Field::Use].into_iter().any(|field| word::is_villa(&cells.text(field))),
+        purpose: None,
+        presumed: UnitUse::Residential,
+        titled_parking: false,
+        relation: relation_of(cells),
+        area: None,
+        basis: None,
+        basis_text: String::new(),
+        certificate: width::tight(&cells.text(Field::Certificate)),
+        owners: Vec::new(),
+        developer: None,
+        nicknamed: false,
+        representative: name_of(&cells.text(Field::Representative)),
+        guardian: name_of(&cells.text(Field::Guardian)),
+        room_typed: cells.is_typed(Field::Room),
+        co_owned: false,
+        resold: owner::tells_sale(&cells.all(Field::Remark)) || tells_change(&remarks),
+        remarks,
+        doubts: Doubts::default(),
+        waits: Vec::new(),
+        corrections: Vec::new(),
+        confirmed,
+        used: Vec::new(),
+    };
+    draft.read_place(cells, above, section);
+    draft.read_area(cells);
+    draft.read_holding(cells);
+    draft.read_owners(cells, today);
+    if !draft.waits.is_empty() {
+        draft.doubts.written = Some([Field::Name, Field::IdNumber].map(|field| shown(Some(field), &cells.text(field))));
+    }
+    draft
+}
+
+fn relation_of(cells: &Cells<'_>) -> Option<Relation> {
+    let (heading, cell) = cells.with_role(Field::Remark, Role::Relation).next().filter(|_| !cells.is_typed(Field::Name))?;
+    // A wife who is marked as a co-owner is one.
+    let shares =
+        cells.all(Field::Remark).contains("共有") || cells.text(Field::Share).contains(|sign| matches!(sign, '1'..='9' | '共'));
+    relation(heading, &cell.text).map(|said| if shares { Relation::Owner } else { said })
+}
+
+fn name_of(text: &str) -> Option<String> {
+    match owner::owners(text) {
+        Owners::Named(names) => Some(names.join("、")),
+        Owners::Unclear { one, .. } => Some(one),
+        _ => None,
+    }
+}
+
+impl Draft {
+    pub(super) fn likely_use(&self) -> UnitUse {
+        self.purpose.unwrap_or(self.presumed)
+    }
+
+    /// Notes that the row waits, unless a person has confirmed it.
+    pub(super) fn wait(&mut self, code: RowCode, column: Option<Field>, found: &str, others: Vec<RowPosition>) {
+        if self.confirmed.contains(&code) {
+            self.used.push(code);
+        } else if !self.waits.iter().any(|wait| wait.code == code) {
+            let found = shown(column, found);
+            self.waits.push(Waiting { at: self.at, code, column, found, others });
+        }
+    }
+
+    /// Notes that the row waits for something that no confirmation can settle.
+    pub(super) fn wait_firmly(&mut self, code: RowCode, column: Field, found: &str, others: Vec<RowPosition>) {
+        self.confirmed.retain(|own| *own != code);
+        self.doubts.firm.push(code);
+        self.wait(code, Some(column), found, others);
+    }
+
+    pub(super) fn is_outdated(&self) -> bool {
+        self.waits.iter().any(Waiting::is_outdated)
+    }
+
+    pub(super) fn correct(&mut self, column: Field, from: &str, to: &str, code: Repair) {
+        let (from, to) = (shown(Some(column), from), shown(Some(column), to));
+        self.corrections.push(Correction { at: self.at, column, from, to, code });
+    }
+
+    fn read_area(&mut self, cells: &Cells<'_>) {
+        let cell = cells.cell(Field::Area);
+        let room = cells.cell(Field::Room);
+        // One area over several rooms is whose?
+        let found = if (cell.merged && !room.merged) || (cell.spans && !room.spans) {
+            Area::Missing
+        } else {
+            whole_area(cells, &cell.text)
+        };
+        match found {
+            Area::Known { centi, as_written } => {
+                self.area = Some(centi);
+                let to = yepiao_election::weight::SquareMetres(centi).to_string();
+                if !as_written {
+                    self.correct(Field::Area, &cell.text, &to, Repair::AreaWritten);
+                } else if cell.text != width::plain(&cell.text) {
+                    self.correct(Field::Area, &cell.text, &to, Repair::Spacing);
+                }
+                // Parking has no vote, so a title alone must not take it from something as large as a flat.
+                let is_doubtful = self.titled_parking && self.purpose.is_none() && centi > 6_000;
+                if is_doubtful || !plausible(self.likely_use()).contains(&centi) {
+                    self.wait(RowCode::AreaImplausible, Some(Field::Area), &cell.text, Vec::new());
+                }
+            }
+            Area::NotPositive => self.wait(RowCode::AreaNotPositive, Some(Field::Area), &cell.text, Vec::new()),
+            // Not to be confirmed: the total could not hold it.
+            Area::TooLarge => self.wait_firmly(RowCode::AreaImplausible, Field::Area, &cell.text, Vec::new()),
+            Area::Missing => self.wait(RowCode::AreaMissing, Some(Field::Area), &cell.text, Vec::new()),
+        }
+        self.basis_text = cells.text(Field::AreaBasis);
+        self.basis = word::basis(&self.basis_text).ok().flatten();
+    }
+
+    fn read_holding(&mut self, cells: &Cells<'_>) {
+        let text = cells.text(Field::Developer);
+        match word::developer(&text) {
+            Ok(holding) => self.developer = holding,
+            // 已退房 is asked about as the end of the row.
+            Err(()) if matches!(cells.mark(), Some(Mark::Outdated(word)) if text.contains(word)) => {}
+            Err(()) => self.wait(RowCode::ColumnUnknown, Some(Field::Developer), &text, Vec::new()),
+        }
+    }
+}
+
+/// The area in a cell, with those of the columns that are added to it.
+fn whole_area(cells: &Cells<'_>, text: &str) -> Area {
+    let read = |text: &str| match cells.habits.decimal_comma && has_decimal_comma(text) {
+        true => area(&text.replace('.', "").replace(',', ".")),
+        false => area(text),
+    };
+    let further = cells
+        .with_role(Field::Area, Role::Addend)
+        .filter(|(_, cell)| !cells.is_typed(Field::Area) && cell.text.contains(char::is_numeric));
+    further.fold(read(text), |sum, (_, cell)| match (sum, read(&cell.text)) {
+        (Area::Known { centi, as_written }, Area::Known { centi: more, .. }) => {
+            Area::Known { centi: centi.saturating_add(more), as_written }
+        }
+        (Area::Known { .. }, unreadable @ (Area::Missing | Area::TooLarge)) => unreadable,
+        _ => sum,
+    })
+}
+
+/// From what to what, in 0.01 m², areas of a use usually are.
+const fn plausible(purpose: UnitUse) -> std::ops::RangeInclusive<u64> {
+    match purpose {
+        UnitUse::Residential => 1_000..=100_000,
+        UnitUse::Shop => 200..=10_000_000,
+        UnitUse::Parking => 300..=20_000,
+        UnitUse::Storage => 50..=100_000,
+    }
+}

@@ -1,0 +1,248 @@
+//! Reads the owners of a row: names, ID numbers, shares and phones.
+
+use std::collections::BTreeSet;
+
+use jiff::ToSpan as _;
+use jiff::civil::Date;
+use yepiao_election::roll::{Identity, IdentityKind};
+
+use super::{Draft, Owner};
+use crate::roll_import::cells::{Cells, numbers};
+use crate::roll_import::code::{Repair, RowCode};
+use crate::roll_import::estate::HIDDEN_NUMBER;
+use crate::roll_import::field::Field;
+use crate::roll_import::layout::Mark;
+use crate::roll_import::sheet::{Cell, Kind};
+use crate::roll_import::value::area::{Area, area};
+use crate::roll_import::value::identity::{self, Number};
+use crate::roll_import::value::owner::{self, Owners};
+use crate::roll_import::value::relation::Relation;
+use crate::roll_import::value::{date, phone, surname, width};
+
+impl Draft {
+    pub(super) fn read_owners(&mut self, cells: &Cells<'_>, today: Date) {
+        let cell = cells.cell(Field::Name);
+        let (share, remark) = (cells.cell(Field::Share), cells.all(Field::Remark));
+        self.co_owned |= [&share.text, &remark, &cell.text].into_iter().any(|text| owner::tells_co_ownership(text));
+        self.co_owned |= self.relation == Some(Relation::Owner) && !self.resold;
+        // What the file says of its owner is not said of one whom a person has typed.
+        let is_files_owner = !cells.is_typed(Field::Name);
+        if is_files_owner && (owner::tells_death(&remark) || cells.mark() == Some(Mark::Deceased)) {
+            let remarks = self.remarks.clone();
+            self.wait(RowCode::OwnerDeceased, Some(Field::Remark), &remarks, Vec::new());
+        }
+        let numbers = numbers(&cells.cell(Field::IdNumber));
+        let names = match owner::owners(&cell.text) {
+            Owners::Missing => {
+                self.wait(RowCode::OwnerMissing, Some(Field::Name), &cell.text, Vec::new());
+                return;
+            }
+            // 万家 is a family, unless it has an identity card.
+            Owners::Placeholder { .. }
+                if cell.text.trim().ends_with('家')
+                    && surname::is_full_name(cell.text.trim())
+                    && numbers.iter().any(|number| identity::is_card(number)) =>
+            {
+                vec![width::tight(&cell.text)]
+            }
+            Owners::Placeholder { developer } => {
+                self.nicknamed = developer && self.developer.is_some();
+                if !self.nicknamed {
+                    self.wait(RowCode::OwnerPlaceholder, Some(Field::Name), &cell.text, Vec::new());
+                }
+                if !self.confirmed.contains(&RowCode::OwnerPlaceholder) {
+                    return;
+                }
+                vec![width::plain(&cell.text)]
+            }
+            Owners::Deceased(names) => {
+                self.wait(RowCode::OwnerDeceased, Some(Field::Name), &cell.text, Vec::new());
+                if names.is_empty() && self.confirmed.contains(&RowCode::OwnerDeceased) {
+                    self.wait(RowCode::OwnerMissing, Some(Field::Name), &cell.text, Vec::new());
+                    return;
+                }
+                names
+            }
+            Owners::Named(names) => names,
+            Owners::Unclear { several, .. } if several.len() > 1 && numbers.len() == several.len() => several,
+            Owners::Unclear { one, several } => {
+                self.doubts.other_names = several;
+                self.wait(RowCode::TwoOwnersUnclear, Some(Field::Name), &cell.text, Vec::new());
+                vec![one]
+            }
+        };
+        if let Some(Mark::Outdated(word)) = cells.mark().filter(|_| is_files_owner && self.relation != Some(Relation::Other)) {
+            self.wait(RowCode::OwnerPlaceholder, Some(Field::Remark), word, Vec::new());
+        }
+        if let [name] = names.as_slice()
+            && *name != cell.text
+        {
+            self.correct(Field::Name, &cell.text, name, Repair::Spacing);
+        } else if names.len() > 1 && cells.co_owners().is_empty() {
+            self.correct(Field::Name, &cell.text, &names.join("、"), Repair::OwnersDivided);
+        }
+        self.owners = names.into_iter().map(|name| Owner { name, identity: None, share: None, phones: Vec::new() }).collect();
+        self.read_numbers(cells, &numbers, today);
+        self.same_twice(cells);
+        self.read_shares(&share);
+        self.read_phones(&cells.all(Field::Phone));
+        for (owner, role) in self.owners.iter_mut().rev().zip(cells.co_owners().into_iter().rev()) {
+            owner.phones.splice(..0, phone::phones(&cells.own_cell(Field::Phone, role).text).0);
+        }
+    }
+
+    fn read_numbers(&mut self, cells: &Cells<'_>, numbers: &[String], today: Date) {
+        let cell = cells.cell(Field::IdNumber);
+        let document = identity::document(&cells.text(Field::IdKind));
+        let is_hidden = |number: &String| cells.habits.hides_numbers && identity::is_hidden(number);
+        let mut read: Vec<Number> = numbers
+            .iter()
+            .zip(self.owners.iter().map(Some).chain(std::iter::repeat(None)))
+            .map(|(number, owner)| {
+                let organisation = owner.is_some_and(|owner| owner::is_organisation(&owner.name));
+                if is_hidden(number) {
+                    Number::Missing
+                } else {
+                    identity::identity(number, cell.kind == Kind::Number, document, organisation)
+                }
+            })
+            .collect();
+        let mut given = numbers.iter().zip(&read).filter(|(_, read)| **read != Number::Missing).map(|(number, _)| number);
+        let lone_number = given.next().filter(|first| given.all(|other| other == *first));
+        let has_one_for_all = read.len() != self.owners.len() || !read.contains(&Number::Missing);
+        let names: BTreeSet<&String> = self.owners.iter().map(|owner| &owner.name).collect();
+        let is_shared = has_one_for_all && names.len() > 1 && names.len() == self.owners.len();
+        if read.len() != self.owners.len() {
+            read.retain(|number| *number != Number::Missing);
+        }
+        if read.is_empty() || read.contains(&Number::Missing) {
+            let found = if numbers.iter().any(is_hidden) { HIDDEN_NUMBER } else { &cell.text };
+            self.wait(RowCode::IdMissing, Some(Field::IdNumber), found, Vec::new());
+        }
+        if read.is_empty() {
+            if self.owners.len() > 1 && !self.confirmed.contains(&RowCode::IdMissing) {
+                self.wait(RowCode::TwoOwnersUnclear, Some(Field::Name), &cells.text(Field::Name), Vec::new());
+            }
+            return;
+        }
+        if read.contains(&Number::LostDigits) {
+            self.wait(RowCode::IdLostDigits, Some(Field::IdNumber), &cell.text, Vec::new());
+            return;
+        }
+        if let Some(number) = lone_number.filter(|_| is_shared) {
+            self.doubts.lone_number = Some(number.clone());
+            self.wait_firmly(RowCode::TwoOwnersUnclear, Field::IdNumber, &cell.text, Vec::new());
+            return;
+        }
+        if self.owners.len() == 1 {
+            // The same card twice, old and new.
+            read.dedup();
+        }
+        if read.len() != self.owners.len() {
+            // Not to be confirmed: whose number is it?
+            self.wait_firmly(RowCode::TwoOwnersUnclear, Field::IdNumber, &cell.text, Vec::new());
+            return;
+        }
+        let mut wrong = false;
+        let mut minor = false;
+        let mut taken = Vec::new();
+        for ((owner, number), written) in self.owners.iter_mut().zip(read).zip(numbers) {
+            match number {
+                Number::Good { kind, number, born } => {
+                    // A name of a person with the number of a company: one of them is wrong, and the name would be published.
+                    wrong |= kind == IdentityKind::Organisation && owner.name.chars().count() <= 3;
+                    // The card of whoever signs for a company would make one owner of the two.
+                    wrong |= kind == IdentityKind::Person && owner::is_organisation(&owner.name);
+                    minor |= born.and_then(|born| born.checked_add(18.years()).ok()).is_some_and(|of_age| of_age > today);
+                    taken.push(number.clone());
+                    owner.identity = Some(Identity { kind, number });
+                }
+                Number::Missing => {}
+                _ => {
+                    wrong = true;
+                    let organisation = owner::is_organisation(&owner.name);
+                    let kind = if organisation { IdentityKind::Organisation } else { IdentityKind::Person };
+                    owner.identity = Some(Identity { kind, number: identity::written(written) });
+                }
+            }
+        }
+        if wrong {
+            self.wait(RowCode::IdCheckDigit, Some(Field::IdNumber), &cell.text, Vec::new());
+        }
+        if minor && self.guardian.is_none() {
+            self.wait(RowCode::MinorWithoutGuardian, Some(Field::Guardian), "", Vec::new());
+        }
+        if numbers.len() == 1 && taken.first().is_some_and(|number| *number != cell.text) {
+            let to = taken.concat();
+            self.correct(Field::IdNumber, &cell.text, &to, Repair::IdWritten);
+        }
+    }
+
+    /// One owner twice in a row is one owner, or a number is another's.
+    fn same_twice(&mut self, cells: &Cells<'_>) {
+        let key = |owner: &Owner| match &owner.identity {
+            Some(identity) => identity.number.clone(),
+            None => owner.name.clone(),
+        };
+        let different: BTreeSet<String> = self.owners.iter().map(key).collect();
+        if different.len() < self.owners.len() {
+            // Not to be confirmed: the roll could not hold it.
+            self.wait_firmly(RowCode::TwoOwnersUnclear, Field::Name, &cells.text(Field::Name), Vec::new());
+            let mut seen = BTreeSet::new();
+            let once: Vec<String> =
+                self.owners.iter().map(|owner| owner.name.clone()).filter(|name| seen.insert(name.clone())).collect();
+            if once.len() < self.owners.len() {
+                self.doubts.other_names = once;
+            }
+        }
+    }
+
+    fn read_shares(&mut self, cell: &Cell) {
+        let date = date::month_and_day(&cell.text);
+        if date.is_some_and(|(part, whole)| part >= whole) || (date.is_none() && cell.kind == Kind::Date) {
+            self.wait(RowCode::TwoOwnersUnclear, Some(Field::Share), &cell.text, Vec::new());
+            return;
+        }
+        let text = match (cell.kind, area(&cell.text)) {
+            // `1/2` became the second of January.
+            _ if date.is_some() => date.map(|(part, whole)| format!("{part}/{whole}")).unwrap_or_default(),
+            // A percentage as a spreadsheet keeps it.
+            (Kind::Number, Area::Known { centi, as_written: true }) if centi <= 100 => format!("{centi}%"),
+            _ => width::tight(&cell.text),
+        };
+        if text.is_empty() {
+            return;
+        }
+        if date.is_some() {
+            self.correct(Field::Share, &cell.text, &text, Repair::ShareWritten);
+        }
+        let parts: Vec<&str> = text.split(['、', ',', ';']).filter(|part| !part.is_empty()).collect();
+        let each = text.strip_prefix('各').or_else(|| owner::tells_co_ownership(&text).then_some(text.as_str()));
+        let count = self.owners.len();
+        for (index, owner) in self.owners.iter_mut().enumerate() {
+            owner.share = if count == 1 {
+                Some(text.clone())
+            } else if parts.len() == count {
+                parts.get(index).map(|part| (*part).to_owned())
+            } else {
+                each.map(str::to_owned)
+            };
+        }
+    }
+
+    fn read_phones(&mut self, text: &str) {
+        let (phones, all) = phone::phones(text);
+        if !all {
+            self.correct(Field::Phone, text, &phones.join("/"), Repair::PhoneUnreadable);
+        } else if phones.len() > 1 {
+            self.correct(Field::Phone, text, &phones.join("/"), Repair::PhonesDivided);
+        }
+        if phones.len() == self.owners.len() {
+            for (owner, phone) in self.owners.iter_mut().zip(phones) {
+                owner.phones = vec![phone];
+            }
+        } else if let Some(owner) = self.owners.first_mut() {
+            owner.phones = phones;
+        }
+    }
+}

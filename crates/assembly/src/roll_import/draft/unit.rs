@@ -1,0 +1,284 @@
+//! Reads which unit a row is about, from its cells, the row above and the title above.
+
+use yepiao_election::roll::{UnitAddress, UnitUse};
+
+use super::Draft;
+use crate::roll_import::address::{is_room_number, read_building, read_flat};
+use crate::roll_import::cells::Cells;
+use crate::roll_import::code::{Repair, RowCode};
+use crate::roll_import::field::Field;
+use crate::roll_import::layout::Role;
+use crate::roll_import::section::Section;
+use crate::roll_import::sheet::{BROKEN, Kind};
+use crate::roll_import::value::{date, part, place, width, word};
+
+/// Most characters of a building, a stair or a room: a sentence is no place.
+const LONGEST: usize = 40;
+
+/// Values of the row above, for a row without building or stair.
+#[derive(Default, Clone)]
+pub(in crate::roll_import) struct RowAbove {
+    line: u32,
+    part: String,
+    floor: String,
+    level: String,
+    building: String,
+    stair: String,
+    /// The last stair in the building, also across rows that are in none.
+    open_stair: String,
+    likely_use: Option<UnitUse>,
+    room: String,
+    purpose: Option<UnitUse>,
+}
+
+impl Draft {
+    pub(super) fn read_place(&mut self, cells: &Cells<'_>, above: &mut RowAbove, section: &Section) {
+        let [building, stair, room] = [Field::Building, Field::Stair, Field::Room].map(|field| cells.cell(field));
+        self.address = UnitAddress {
+            building: place::building(&building.text),
+            stair: place::stair(&stair.text),
+            room: if room.kind == Kind::Date { String::new() } else { place::room(&room.text) },
+        };
+        // `3-2` in the cell of a building or stair is a date too: which building is lost, and with it the unit.
+        for (field, cell) in [(Field::Building, &building), (Field::Stair, &stair)] {
+            if cell.kind == Kind::Date || date::month_and_day(&cell.text).is_some() {
+                self.wait(RowCode::UnitMissing, Some(field), &cell.text, Vec::new());
+            }
+        }
+        let lost = !self.waits.is_empty();
+        if lost {
+            self.address = UnitAddress { building: String::new(), stair: String::new(), room: String::new() };
+        }
+        for (field, cell, taken) in [
+            (Field::Building, &building, self.address.building.clone()),
+            (Field::Stair, &stair, self.address.stair.clone()),
+            (Field::Room, &room, self.address.room.clone()),
+        ] {
+            if cell.text != taken && !cell.merged && cell.kind == Kind::Text && !cell.text.trim().is_empty() && !taken.is_empty()
+            {
+                self.correct(
+                    field,
+                    &cell.text,
+                    &taken,
+                    if width::plain(&cell.text) == taken { Repair::Spacing } else { Repair::Place },
+                );
+            }
+        }
+        if stair.text.trim().is_empty()
+            && let Some([building_part, stair_part]) = place::building_and_stair(&building.text)
+        {
+            self.address.building = building_part;
+            self.address.stair = stair_part;
+        }
+        if !lost {
+            self.divide_address(cells);
+            self.add_floor(cells, above);
+        }
+        let text = cells.text(Field::Use);
+        match word::purpose(&text) {
+            Ok(Some(purpose)) => self.purpose = Some(purpose),
+            Ok(None) => {}
+            Err(()) => self.wait(RowCode::ColumnUnknown, Some(Field::Use), &text, Vec::new()),
+        }
+        self.fill_down(cells, above);
+        self.read_part(cells, above, section);
+        self.follow_title(section);
+        let UnitAddress { building, stair, room: number } = &self.address;
+        if [&format!("{}{building}", self.part), stair, number]
+            .into_iter()
+            .any(|part| part.chars().count() > LONGEST || part.contains(BROKEN))
+        {
+            self.address.room.clear();
+        } else {
+            self.roomless = !lost
+                && number.is_empty()
+                && (stair.is_empty() || self.villa)
+                && !room.text.replace('无', "").contains(char::is_alphanumeric);
+        }
+        if self.address.room.is_empty() {
+            self.wait(RowCode::UnitMissing, Some(Field::Room), &room.text, Vec::new());
+        }
+        // Two rows whose room is one merged cell are one unit's.
+        self.co_owned |= room.merged;
+    }
+
+    fn add_floor(&mut self, cells: &Cells<'_>, above: &mut RowAbove) {
+        let mut floors = cells.with_role(Field::Room, Role::Floor).chain(cells.with_role(Field::Room, Role::Level));
+        if let Some((_, floor)) = floors.find(|(_, floor)| !place::is_ditto(&floor.text)) {
+            above.floor.clone_from(&floor.text);
+        }
+        if above.floor.is_empty() || self.room_typed {
+            return;
+        }
+        if cells.layout.with_role(Field::Room, Role::Floor).next().is_some() && place::is_door_number(&self.address.room) {
+            self.address.room = place::room_on_floor(&above.floor, &self.address.room);
+        } else if !self.address.room.is_empty() {
+            self.level.clone_from(&above.floor);
+        }
+    }
+
+    /// The part of the estate: in columns of its own, before the building, or in the title.
+    fn read_part(&mut self, cells: &Cells<'_>, above: &mut RowAbove, section: &Section) {
+        let mut columns: Vec<String> =
+            cells.with_role(Field::Building, Role::Part).map(|(heading, cell)| part::in_column(heading, &cell.text)).collect();
+        columns.sort_by_key(|part| (!part.ends_with('期'), part.clone()));
+        let has_column = cells.layout.with_role(Field::Building, Role::Part).next().is_some();
+        let written =
+            |code| self.corrections.iter().find(|correction| correction.code == code).map(|correction| correction.column);
+        let source = written(Repair::AddressDivided).into_iter().chain([Field::Building]);
+        let named =
+            source.into_iter().find_map(|field| part::split(&cells.text(field))).map(|(part, _)| part).unwrap_or_default();
+        let goes_on =
+            matches!(written(Repair::FilledDown), Some(Field::Building | Field::Room)) || (has_column && cells.habits.part_once);
+        self.part = match columns.concat() {
+            own if own.is_empty() && named.is_empty() && goes_on && !above.part.is_empty() => above.part.clone(),
+            own if own.is_empty() && named.is_empty() => section.part.clone(),
+            own if named.contains(&own) || cells.is_typed(Field::Building) && !named.is_empty() => named,
+            own if own.contains(&named) || named.ends_with("小区") => own,
+            own => own + &named,
+        };
+        above.part.clone_from(&self.part);
+    }
+
+    fn follow_title(&mut self, section: &Section) {
+        let UnitAddress { building, stair, room } = &mut self.address;
+        let titled = section.purpose.filter(|purpose| *purpose != UnitUse::Residential);
+        if building.is_empty() {
+            // Parking space 101 is not flat 101.
+            *building = titled.map_or_else(
+                || section.building.clone(),
+                |purpose| match section.building.as_str() {
+                    "" => word::purpose_word(purpose).to_owned(),
+                    own => format!("{own}栋{}", word::purpose_word(purpose)),
+                },
+            );
+            self.titled = !building.is_empty();
+        }
+        let is_shop = self.purpose.unwrap_or_else(|| word::purpose_of_place("", room)) == UnitUse::Shop && !is_room_number(room);
+        if stair.is_empty() && titled.is_none() && !is_shop && (section.building.is_empty() || *building == section.building) {
+            stair.clone_from(&section.stair);
+        }
+        self.titled_parking = titled == Some(UnitUse::Parking);
+        self.presumed = titled.unwrap_or_else(|| word::purpose_of_place(building, room));
+    }
+
+    /// An address in one cell, or the whole address in the cell of the room.
+    fn divide_address(&mut self, cells: &Cells<'_>) {
+        let whole = cells.text(Field::Address);
+        // The column of rooms may only repeat the end of the address.
+        let is_own = |[.., room]: [String; 3]| room.trim_start_matches('0') == self.address.room.trim_start_matches('0');
+        let is_longer =
+            self.address.building.is_empty() && place::address(&whole).or_else(|| read_flat(&whole)).is_some_and(is_own);
+        // Or the address may end before the room.
+        if self.address.building.is_empty()
+            && !self.address.room.is_empty()
+            && !cells.layout.has(Field::Building)
+            && let Some([building, stair]) = read_building(&whole)
+            && read_flat(&cells.text(Field::Room)).is_none()
+        {
+            self.address.building = building;
+            if self.address.stair.is_empty() {
+                self.address.stair = stair;
+            }
+            let to = self.address.to_string();
+            self.correct(Field::Address, &whole, &to, Repair::AddressDivided);
+        }
+        let (field, text) = if self.address.room.is_empty() || is_longer {
+            (Field::Address, whole)
+        } else {
+            (Field::Room, cells.text(Field::Room))
+        };
+        if field == Field::Room
+            && let Some([stair, room]) = place::stair_and_room(&text)
+        {
+            if self.address.stair.is_empty() || self.address.stair == stair {
+                (self.address.stair, self.address.room) = (stair, room);
+                let to = self.address.to_string();
+                self.correct(field, &text, &to, Repair::AddressDivided);
+            } else {
+                // Two stairs: which of them?
+                self.address.room.clear();
+            }
+            return;
+        }
+        let Some([building, stair, room]) = place::address(&text).or_else(|| place::address(&part::split(&text)?.1)) else {
+            if field == Field::Address && !width::tight(&text).is_empty() {
+                // Not divided, but still one unit's name.
+                self.address.room = place::room(&text);
+            }
+            return;
+        };
+        let fits = |own: &str, found: &str| own.is_empty() || own == found;
+        // `2-501` in the room of building 3 is stair and room, not another building.
+        let whole = field == Field::Address || !stair.is_empty() || text.contains(['栋', '幢', '楼', '座', '#']);
+        if whole && fits(&self.address.building, &building) && fits(&self.address.stair, &stair) {
+            self.address = UnitAddress { building, stair, room };
+            let to = self.address.to_string();
+            self.correct(field, &text, &to, Repair::AddressDivided);
+        }
+    }
+
+    /// Fills in an empty building or stair from the row above, as in a file that lost its merged cells. A row that names an
+    /// owner but no unit belongs to the unit of the line above.
+    fn fill_down(&mut self, cells: &Cells<'_>, above: &mut RowAbove) {
+        let ditto = |field| place::is_ditto(&cells.text(field));
+        let parts = [Field::Building, Field::Stair, Field::Room];
+        let blank = |field| cells.text(field).trim().is_empty() || (parts.contains(&field) && ditto(field));
+        let no_unit =
+            [Field::Building, Field::Stair, Field::Room, Field::Address, Field::Area, Field::Use].into_iter().all(blank);
+        let follows = above.line.checked_add(1) == Some(self.at.line) && !above.room.is_empty();
+        if no_unit && follows && !blank(Field::Name) && (!blank(Field::IdNumber) || self.relation.is_some()) {
+            let RowAbove { building, stair, room, purpose, .. } = above.clone();
+            self.correct(Field::Room, cells.text(Field::Room).trim(), &room, Repair::FilledDown);
+            self.address = UnitAddress { building, stair, room };
+            self.level.clone_from(&above.level);
+            self.purpose = purpose;
+            self.co_owned = true;
+        }
+        let has_room = !self.address.room.is_empty();
+        // Shops and parking below the homes are often in no building, unless the file writes every building only once.
+        let is_block = cells.habits.building_once && blank(Field::Building) && self.purpose != Some(UnitUse::Parking);
+        let alike = has_room && (self.purpose == above.purpose || is_block);
+        if (alike || (has_room && ditto(Field::Building)))
+            && self.address.building.is_empty()
+            && !above.building.is_empty()
+            && blank(Field::Building)
+            && cells.layout.has(Field::Building)
+        {
+            self.address.building.clone_from(&above.building);
+            self.correct(Field::Building, cells.text(Field::Building).trim(), &above.building, Repair::FilledDown);
+        }
+        let same = self.address.building == above.building;
+        let likely_use = self.purpose.unwrap_or_else(|| word::purpose_of_place("", &self.address.room));
+        // A shop opens onto the street, unless it is numbered like the flats of a stair that is written only once.
+        let is_in_stair = match likely_use {
+            UnitUse::Residential => true,
+            _ if cells.habits.stair_once && is_room_number(&self.address.room) => true,
+            UnitUse::Shop => false,
+            UnitUse::Parking | UnitUse::Storage => above.likely_use == Some(likely_use) && !above.stair.is_empty(),
+        };
+        // A dash says that there is none.
+        if ((alike && is_in_stair) || (has_room && ditto(Field::Stair)))
+            && same
+            && self.address.stair.is_empty()
+            && !above.open_stair.is_empty()
+            && blank(Field::Stair)
+            && cells.layout.has(Field::Stair)
+        {
+            self.address.stair.clone_from(&above.open_stair);
+            self.correct(Field::Stair, cells.text(Field::Stair).trim(), &above.open_stair, Repair::FilledDown);
+        }
+        // As in the line above, but nothing is there.
+        let UnitAddress { building, stair, .. } = &self.address;
+        if (building.is_empty() && ditto(Field::Building)) || (stair.is_empty() && ditto(Field::Stair)) {
+            self.address.room.clear();
+        }
+        let UnitAddress { building, stair, room } = self.address.clone();
+        above.level.clone_from(&self.level);
+        if is_in_stair || !same || !stair.is_empty() {
+            above.open_stair.clone_from(&stair);
+        }
+        above.likely_use = Some(likely_use);
+        *above = RowAbove { line: self.at.line, building, stair, room, purpose: self.purpose, ..std::mem::take(above) };
+    }
+}

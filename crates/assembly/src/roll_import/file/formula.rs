@@ -1,0 +1,136 @@
+//! Computes formulas that a program exported without their results. A spreadsheet shows the results, so the clerk sees no fault.
+//!
+//! Only what rolls use: cells of the same sheet, `+`, `-`, `&`, `SUM`, `ROUND` and `CONCATENATE`. Numbers are integers, in millionths.
+
+use std::collections::BTreeMap;
+
+use super::grid::{Budget, Grid, Position, number_cell};
+use super::references::position;
+use crate::roll_import::sheet::{Cell, ImportRefusal};
+
+/// Most bytes of a formula; this also bounds its nesting.
+const LONGEST: usize = 200;
+/// Most cells of a range: the areas of one row, not the sum below a column.
+const WIDEST: usize = 16;
+/// How often formulas are tried that wait for the result of a later one.
+const ROUNDS: usize = 3;
+const ONE: i128 = 1_000_000;
+
+/// Formulas without a result, by cell.
+pub(super) type Formulas = BTreeMap<Position, String>;
+
+/// Puts the results into the grid and returns the number of formulas that could not be computed.
+pub(super) fn compute(grid: &mut Grid, mut open: Formulas, budget: &mut Budget) -> Result<usize, ImportRefusal> {
+    for _ in 0..ROUNDS {
+        for at in open.keys().copied().collect::<Vec<_>>() {
+            let Some(text) = open.get(&at).filter(|text| text.len() <= LONGEST) else { continue };
+            let mut parser = Parser { rest: text.trim_start_matches('='), grid, open: &open };
+            if let Some(cell) = parser.expression().filter(|_| parser.rest.trim().is_empty()) {
+                grid.put(at, cell, budget)?;
+                open.remove(&at);
+            }
+        }
+    }
+    Ok(open.len())
+}
+
+struct Parser<'a> {
+    rest: &'a str,
+    grid: &'a Grid,
+    open: &'a Formulas,
+}
+
+impl<'a> Parser<'a> {
+    fn take(&mut self, sign: char) -> bool {
+        self.rest.trim_start().strip_prefix(sign).map(|rest| self.rest = rest).is_some()
+    }
+
+    fn word(&mut self) -> &'a str {
+        let text = self.rest.trim_start();
+        self.rest = text.trim_start_matches(|sign: char| sign.is_ascii_alphanumeric() || matches!(sign, '$' | '.'));
+        text.strip_suffix(self.rest).unwrap_or_default()
+    }
+
+    fn expression(&mut self) -> Option<Cell> {
+        let mut value = self.sum()?;
+        while self.take('&') {
+            value = Cell::text(value.text + &self.sum()?.text);
+        }
+        Some(value)
+    }
+
+    fn sum(&mut self) -> Option<Cell> {
+        let mut value = self.operand()?;
+        while let Some(sign) = ['+', '-'].into_iter().find(|sign| self.take(*sign)) {
+            let (left, right) = (millionths(&value)?, millionths(&self.operand()?)?);
+            value = written(if sign == '+' { left.checked_add(right)? } else { left.checked_sub(right)? });
+        }
+        Some(value)
+    }
+
+    fn operand(&mut self) -> Option<Cell> {
+        if self.take('"') {
+            let (text, rest) = self.rest.split_once('"')?;
+            self.rest = rest;
+            return Some(Cell::text(text));
+        }
+        let word = self.word();
+        if self.take('(') {
+            return call(&word.to_uppercase(), &self.arguments()?);
+        }
+        if word.starts_with(|first: char| first.is_ascii_digit()) {
+            return millionths(&Cell::text(word)).map(written);
+        }
+        self.cell(position(word)?)
+    }
+
+    fn cell(&self, at: Position) -> Option<Cell> {
+        (!self.open.contains_key(&at)).then(|| self.grid.get(at).cloned().unwrap_or_default())
+    }
+
+    /// The values up to the closing bracket; a range gives one for each of its cells.
+    fn arguments(&mut self) -> Option<Vec<Cell>> {
+        let mut values = Vec::new();
+        loop {
+            let start = self.rest;
+            if let Some(first) = position(self.word()).filter(|_| self.take(':')) {
+                let last = position(self.word()).filter(|last| last.0 == first.0)?;
+                for column in first.1..=last.1 {
+                    values.push(self.cell((first.0, column)).filter(|_| values.len() < WIDEST)?);
+                }
+            } else {
+                self.rest = start;
+                values.push(self.expression()?);
+            }
+            if !self.take(',') {
+                return self.take(')').then_some(values);
+            }
+        }
+    }
+}
+
+fn call(function: &str, values: &[Cell]) -> Option<Cell> {
+    match (function, values) {
+        ("", [value]) => Some(value.clone()),
+        ("SUM", _) => values.iter().try_fold(0_i128, |sum, value| sum.checked_add(millionths(value)?)).map(written),
+        ("CONCATENATE" | "CONCAT", _) => Some(Cell::text(values.iter().map(|value| value.text.as_str()).collect::<String>())),
+        ("ROUND", [value, digits]) => {
+            let (value, step) = (millionths(value)?, ONE.checked_div(10_i128.checked_pow(digits.text.parse().ok()?)?)?);
+            let half = step.div_euclid(2).checked_mul(value.signum())?;
+            value.checked_add(half)?.checked_div(step)?.checked_mul(step).map(written)
+        }
+        _ => None,
+    }
+}
+
+/// The number in a cell; 0 for an empty one.
+fn millionths(cell: &Cell) -> Option<i128> {
+    let (whole, fraction) = cell.text.split_once('.').unwrap_or((&cell.text, ""));
+    format!("{whole}{fraction:0<6.6}").parse().ok()
+}
+
+fn written(millionths: i128) -> Cell {
+    let (size, one) = (millionths.unsigned_abs(), ONE.unsigned_abs());
+    let text = format!("{}{}.{:06}", if millionths < 0 { "-" } else { "" }, size.div_euclid(one), size.rem_euclid(one));
+    number_cell(text.trim_end_matches('0').trim_end_matches('.').to_owned())
+}

@@ -1,0 +1,168 @@
+//! Looks through the parts of an `.xlsx` file before calamine reads them, and charges the budget for what calamine will keep.
+//!
+//! Elements are recognised by their names in any part, because a workbook may call its parts what it likes.
+
+use std::collections::BTreeSet;
+use std::io::{BufReader, Cursor, Read};
+
+use quick_xml::events::{BytesStart, Event};
+use quick_xml::{Reader, XmlVersion};
+use zip::result::ZipError;
+use zip::{ZipArchive, ZipWriter};
+
+use super::grid::Budget;
+use super::references;
+use crate::roll_import::sheet::{Bound, ImportRefusal, MAX_UNPACKED};
+
+/// Most parts of a workbook.
+const MAX_PARTS: usize = 2_000;
+/// Most bytes of one tag or text. Parsers hold each whole; a cell has 32,767 characters at most.
+const MAX_EVENT: u64 = 8 << 20;
+/// Deepest nesting of elements. Parsers keep the names of all that are open.
+const MAX_DEPTH: usize = 256;
+/// Bytes that calamine needs for a shared text or a merged range, in a list that doubles as it grows.
+const ENTRY_COST: usize = 48;
+/// The same for a style, a sheet, a name or a relationship.
+const RECORD_COST: usize = 512;
+
+/// Returns the workbook with its XML parts alone, so that calamine can read nothing that was not looked through.
+pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Vec<u8>, ImportRefusal> {
+    let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(refusal)?;
+    if archive.len() > MAX_PARTS {
+        return Err(ImportRefusal::TooLarge(Bound::Parts));
+    }
+    let mut selected = ZipWriter::new(Cursor::new(Vec::new()));
+    let mut survey = Survey {
+        budget,
+        unpacked_left: MAX_UNPACKED,
+        styles: Copies::default(),
+        paths: Copies::default(),
+        sheets: BTreeSet::new(),
+    };
+    let (mut is_workbook, mut is_other) = (false, false);
+    for index in 0..archive.len() {
+        let part = archive.by_index(index).map_err(refusal)?;
+        // Some exporters write names as Windows does.
+        let name = part.name().map_err(|_| ImportRefusal::Damaged)?.replace('\\', "/").to_ascii_lowercase();
+        is_workbook |= name == "xl/workbook.xml";
+        is_other |= name == "xl/workbook.bin" || name == "mimetype";
+        if !matches!(name.rsplit('.').next(), Some("xml" | "rels")) {
+            continue;
+        }
+        // Parts may overlap in the file, and would each be copied.
+        survey.budget.charge(usize::try_from(part.compressed_size()).unwrap_or(usize::MAX))?;
+        survey.read_part(part)?;
+        selected.raw_copy_file(archive.by_index_raw(index).map_err(refusal)?).map_err(refusal)?;
+    }
+    for Copies { longest, count } in [survey.styles, survey.paths] {
+        survey.budget.charge(longest.saturating_mul(count))?;
+    }
+    match (is_workbook, is_other) {
+        (true, _) => Ok(selected.finish().map_err(refusal)?.into_inner()),
+        (false, true) => Err(ImportRefusal::OtherWorkbook),
+        (false, false) => Err(ImportRefusal::Unknown),
+    }
+}
+
+fn refusal(error: ZipError) -> ImportRefusal {
+    match error {
+        ZipError::UnsupportedArchive(what) if what.contains("assword") => ImportRefusal::Password,
+        _ => ImportRefusal::Damaged,
+    }
+}
+
+/// Values that calamine copies for each element that refers to one.
+#[derive(Default)]
+struct Copies {
+    /// Length of the longest tag with such a value.
+    longest: usize,
+    count: usize,
+}
+
+/// What the parts so far have shown.
+struct Survey<'b> {
+    budget: &'b mut Budget,
+    unpacked_left: u64,
+    /// Each style gets its own copy of a font's name and of a number format.
+    styles: Copies,
+    /// Each sheet gets its own copy of a path.
+    paths: Copies,
+    /// Ids and paths of the sheets of the part that is being read.
+    sheets: BTreeSet<(&'static str, String)>,
+}
+
+impl Survey<'_> {
+    fn read_part(&mut self, part: impl Read) -> Result<(), ImportRefusal> {
+        const TOO_LARGE: ImportRefusal = ImportRefusal::TooLarge(Bound::Unpacked);
+        self.sheets.clear();
+        let mut reader = Reader::from_reader(BufReader::new(part.take(self.unpacked_left.saturating_add(1))).take(MAX_EVENT));
+        // As calamine has it, so that both stop at the same fault.
+        reader.config_mut().check_end_names = false;
+        reader.config_mut().expand_empty_elements = true;
+        let (mut buffer, mut depth) = (Vec::new(), 0_usize);
+        loop {
+            buffer.clear();
+            reader.get_mut().set_limit(MAX_EVENT);
+            let event = reader.read_event_into(&mut buffer);
+            if reader.get_ref().limit() == 0 || depth > MAX_DEPTH {
+                return Err(TOO_LARGE);
+            }
+            match event {
+                Ok(Event::Start(tag)) => {
+                    depth = depth.saturating_add(1);
+                    self.read_tag(&tag)?;
+                }
+                Ok(Event::End(_)) => depth = depth.saturating_sub(1),
+                // A fault matters only in a part that calamine reads, and then calamine reports it.
+                Ok(Event::Eof) | Err(_) => break,
+                // Once in the buffer that collects a text's runs, and once in the text.
+                Ok(text) => self.budget.charge(text.len().saturating_mul(2))?,
+            }
+        }
+        let mut rest = reader.into_inner().into_inner().into_inner();
+        std::io::copy(&mut rest, &mut std::io::sink()).map_err(|_| ImportRefusal::Damaged)?;
+        self.unpacked_left = rest.limit().checked_sub(1).ok_or(TOO_LARGE)?;
+        Ok(())
+    }
+
+    fn read_tag(&mut self, tag: &BytesStart<'_>) -> Result<(), ImportRefusal> {
+        let name = tag.local_name();
+        let name: &str = name.as_ref();
+        if matches!(name, "c" | "row" | "f" | "dimension" | "mergeCell" | "sst") {
+            references::check_tag(tag.as_bytes())?;
+        }
+        match name {
+            "name" | "family" | "numFmt" => self.styles.longest = self.styles.longest.max(tag.len()),
+            "xf" => self.styles.count = self.styles.count.saturating_add(2),
+            "sheet" => {
+                self.paths.count = self.paths.count.saturating_add(1);
+                self.name_sheet(tag, "id")?;
+            }
+            "Relationship" => {
+                self.paths.longest = self.paths.longest.max(tag.len());
+                if tag.contains("/worksheet\"") || tag.contains("/worksheet'") {
+                    self.name_sheet(tag, "Target")?;
+                }
+            }
+            _ => {}
+        }
+        self.budget.charge(match name {
+            "si" | "mergeCell" => ENTRY_COST,
+            "xf" | "font" | "fill" | "border" | "numFmt" | "name" | "family" | "sheet" | "definedName" | "Relationship" => {
+                RECORD_COST.saturating_add(tag.len())
+            }
+            // Its name is kept while it is open.
+            _ if tag.name().as_ref().len() > RECORD_COST => tag.len(),
+            _ => 0,
+        })
+    }
+
+    /// Refuses sheets that share a part, which would be unpacked again for each of them.
+    fn name_sheet(&mut self, tag: &BytesStart<'_>, key: &'static str) -> Result<(), ImportRefusal> {
+        let found = tag.attributes().with_checks(false).flatten().filter(|found| found.key.local_name().as_ref() == key).last();
+        let Some(value) = found.and_then(|found| Some(found.normalized_value(XmlVersion::Implicit1_0).ok()?.into_owned())) else {
+            return Ok(());
+        };
+        if self.sheets.insert((key, value.to_ascii_lowercase())) { Ok(()) } else { Err(ImportRefusal::Damaged) }
+    }
+}

@@ -1,0 +1,190 @@
+//! Reads the cells of `.xls` files of Excel 97 to 2003 and of WPS's `.et`: BIFF8 records (\[MS-XLS\] 2.4) in a compound file.
+//!
+//! Not with calamine, which panics on a short record and allocates the whole rectangle that a sheet claims to fill: one damaged
+//! upload would end the service.
+
+use std::collections::BTreeMap;
+use std::io::{Cursor, Read as _};
+
+use super::biff::{Record, records};
+use super::grid::{Budget, Grid, Position, date_cell, number_cell, truth_cell};
+use crate::roll_import::sheet::{Book, Bound, Cell, ImportRefusal, MAX_SHEETS, Sheet, Unread};
+use crate::roll_import::value::decimal;
+
+const BOF: u16 = 0x0809;
+const EOF: u16 = 0x000a;
+const FILE_PASS: u16 = 0x002f;
+const DATE_1904: u16 = 0x0022;
+const FORMAT: u16 = 0x041e;
+const XF: u16 = 0x00e0;
+const BOUND_SHEET: u16 = 0x0085;
+const SST: u16 = 0x00fc;
+const LABEL_SST: u16 = 0x00fd;
+const LABEL: u16 = 0x0204;
+const RICH_LABEL: u16 = 0x00d6;
+const NUMBER: u16 = 0x0203;
+const RK: u16 = 0x027e;
+const MUL_RK: u16 = 0x00bd;
+const BOOL_ERR: u16 = 0x0205;
+const FORMULA: u16 = 0x0006;
+const STRING: u16 = 0x0207;
+const MERGE_CELLS: u16 = 0x00e5;
+const BIFF8: u16 = 0x0600;
+
+pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
+    let mut file = cfb::CompoundFile::open(Cursor::new(bytes)).map_err(|_| ImportRefusal::OldWorkbook)?;
+    // Excel 5 and 95 call the stream `Book`; other compound files are documents of other programs.
+    let missing = if file.exists("Book") { ImportRefusal::OldWorkbook } else { ImportRefusal::Unknown };
+    let mut stream = Vec::new();
+    let mut reader = file.open_stream("Workbook").map_err(|_| missing)?.take(u64::try_from(bytes.len()).unwrap_or(0));
+    reader.read_to_end(&mut stream).map_err(|_| ImportRefusal::Damaged)?;
+    let mut budget = Budget::default();
+    let globals = Globals::read(&stream, &mut budget)?;
+    let sheets = globals.sheets.iter().map(|(name, start)| match start {
+        Some(start) => {
+            let grid = globals.read_sheet(stream.get(*start..).unwrap_or_default(), &mut budget)?;
+            Ok(Sheet { name: name.clone(), lines: grid.into_lines(), unread: Unread::default() })
+        }
+        None => Ok(Sheet::hidden(name.clone())),
+    });
+    Ok(Book { sheets: sheets.collect::<Result<_, _>>()? })
+}
+
+/// What the sheets of a workbook share.
+#[derive(Default)]
+struct Globals {
+    /// Name and position in the stream; no position for a hidden sheet.
+    sheets: Vec<(String, Option<usize>)>,
+    texts: Vec<Cell>,
+    /// The number format of each cell style.
+    styles: Vec<u16>,
+    /// For each number format that the file defines, whether it shows a date.
+    formats: BTreeMap<u16, bool>,
+    from_1904: bool,
+}
+
+impl Globals {
+    fn read(stream: &[u8], budget: &mut Budget) -> Result<Self, ImportRefusal> {
+        let mut globals = Self::default();
+        for (kind, mut record) in records(stream) {
+            match kind {
+                BOF if record.u16()? != BIFF8 => return Err(ImportRefusal::OldWorkbook),
+                EOF => return Ok(globals),
+                FILE_PASS => return Err(ImportRefusal::Password),
+                DATE_1904 => globals.from_1904 = record.u16()? == 1,
+                FORMAT => drop(globals.formats.insert(record.u16()?, shows_date(&record.text()?))),
+                XF => globals.styles.push(record.skip(2)?.u16()?),
+                BOUND_SHEET => globals.add_sheet(&mut record)?,
+                SST => {
+                    let count = record.skip(4)?.size()?;
+                    while globals.texts.len() < count && !record.is_at_end() {
+                        let cell = Cell::text(record.text()?);
+                        // Twice, because the list doubles as it grows.
+                        budget.charge(size_of::<[Cell; 2]>().saturating_add(cell.text.len()))?;
+                        globals.texts.push(cell);
+                    }
+                }
+                _ => {}
+            }
+        }
+        Err(ImportRefusal::Damaged)
+    }
+
+    fn add_sheet(&mut self, record: &mut Record<'_>) -> Result<(), ImportRefusal> {
+        let (start, [state, kind, length]) = (record.size()?, record.bytes()?);
+        // Other kinds are charts and macros.
+        if kind == 0 {
+            self.sheets.push((record.characters(length.into())?, (state & 3 == 0).then_some(start)));
+        }
+        if self.sheets.len() > MAX_SHEETS { Err(ImportRefusal::TooLarge(Bound::Sheets)) } else { Ok(()) }
+    }
+
+    fn read_sheet(&self, stream: &[u8], budget: &mut Budget) -> Result<Grid, ImportRefusal> {
+        let (mut grid, mut depth, mut last) = (Grid::default(), 0_usize, (0, 0));
+        for (kind, mut record) in records(stream) {
+            match kind {
+                BOF => depth = depth.saturating_add(1),
+                EOF if depth == 1 => return Ok(grid),
+                _ if depth == 0 => break,
+                EOF => depth = depth.saturating_sub(1),
+                // A chart inside the sheet has cells of its own.
+                _ if depth > 1 => {}
+                LABEL_SST | LABEL | RICH_LABEL | NUMBER | RK | BOOL_ERR | FORMULA => {
+                    last = position(&mut record)?;
+                    grid.put(last, self.read_cell(kind, &mut record)?, budget)?;
+                }
+                // The result of the formula before it.
+                STRING => grid.put(last, Cell::text(record.text()?), budget)?,
+                MUL_RK => {
+                    let (row, first) = position(&mut record)?;
+                    // The record ends with two bytes that are too few for a further cell.
+                    for (column, cell) in (first..).zip(std::iter::from_fn(|| self.read_cell(RK, &mut record).ok())) {
+                        grid.put((row, column), cell, budget)?;
+                    }
+                }
+                MERGE_CELLS => {
+                    for _ in 0..record.u16()? {
+                        let [row, last_row, column, _] =
+                            [record.u16()?, record.u16()?, record.u16()?, record.u16()?].map(u32::from);
+                        grid.merge((row, column), last_row, budget)?;
+                    }
+                }
+                _ => {}
+            }
+        }
+        Err(ImportRefusal::Damaged)
+    }
+
+    /// Reads a cell's style and value.
+    fn read_cell(&self, kind: u16, record: &mut Record<'_>) -> Result<Cell, ImportRefusal> {
+        let style = record.u16()?;
+        Ok(match kind {
+            LABEL_SST => self.texts.get(record.size()?).ok_or(ImportRefusal::Damaged)?.clone(),
+            LABEL | RICH_LABEL => Cell::text(record.text()?),
+            RK => self.number(style, rk_number(record.bytes()?)?),
+            BOOL_ERR => match record.bytes()? {
+                [value, 0] => truth_cell(value != 0),
+                _ => Cell::default(),
+            },
+            _ => match record.bytes::<8>()? {
+                [1, _, value, .., 0xff, 0xff] => truth_cell(value != 0),
+                // A formula whose result is an error, or a text in the next record.
+                [.., 0xff, 0xff] => Cell::default(),
+                bytes => self.number(style, f64::from_le_bytes(bytes)),
+            },
+        })
+    }
+
+    fn number(&self, style: u16, value: f64) -> Cell {
+        let format = self.styles.get(usize::from(style)).copied().unwrap_or(0);
+        // 27 to 36 and 50 to 58 are the built-in dates of Chinese editions.
+        let is_date = self.formats.get(&format).copied().unwrap_or(matches!(format, 14..=22 | 27..=36 | 45..=47 | 50..=58));
+        if is_date { date_cell(value, self.from_1904) } else { number_cell(decimal::of_float(value)) }
+    }
+}
+
+fn position(record: &mut Record<'_>) -> Result<Position, ImportRefusal> {
+    Ok((record.u16()?.into(), record.u16()?.into()))
+}
+
+/// A number in 30 bits: an integer or the upper part of a float, in units or in hundredths.
+fn rk_number(bytes: [u8; 4]) -> Result<f64, ImportRefusal> {
+    let bits = u32::from_le_bytes(bytes);
+    let value = if bits & 2 == 0 { f64::from_bits(u64::from(bits & !3) << 32) } else { f64::from(bits.cast_signed() >> 2) };
+    if bits & 1 == 0 { Ok(value) } else { format!("{value}e-2").parse().map_err(|_| ImportRefusal::Damaged) }
+}
+
+/// Whether a number format has a year, month or day outside its quoted, escaped and bracketed parts.
+fn shows_date(format: &str) -> bool {
+    let mut signs = format.chars();
+    while let Some(sign) = signs.next() {
+        match sign.to_ascii_lowercase() {
+            '"' => signs.find(|sign| *sign == '"'),
+            '[' => signs.find(|sign| *sign == ']'),
+            '\\' | '_' | '*' | '!' => signs.next(),
+            'y' | 'm' | 'd' => return true,
+            _ => None,
+        };
+    }
+    false
+}

@@ -1,0 +1,195 @@
+//! Finds the tables of a file and their columns: by headings, by content if a heading is missing, and by what a person says.
+
+mod assign;
+mod guess;
+mod headings;
+mod meaning;
+mod missing;
+mod parking;
+mod recognise;
+mod standing;
+mod tables;
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use self::headings::{field_of, heading};
+pub use self::missing::describe_missing_columns;
+pub use self::recognise::recognise;
+#[cfg(feature = "service")]
+pub(super) use self::standing::tells_newcomer;
+pub(super) use self::standing::{Mark, settle_marks, tells_change};
+use super::doubt::OpenRow;
+use super::field::Field;
+use super::notes::Note;
+use super::section::Section;
+use super::sheet::{Book, Line, MAX_COLUMNS, Sheet};
+
+/// A person's assignment of columns to fields, by heading (`产权面积`) or by letter (`E`). Stored for a community's next file.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Mapping(pub BTreeMap<String, Field>);
+
+impl Mapping {
+    fn of_heading(&self, text: &str) -> Option<Field> {
+        let wanted = heading(text);
+        // `面积(套内)` and `面积(建筑)` are two columns; `面积(㎡)` and `面积` are one.
+        let is_same =
+            |key: &str| !wanted.is_empty() && heading(key) == wanted && meaning::Meaning::of(key) == meaning::Meaning::of(text);
+        self.0.get(text).or_else(|| self.0.iter().find(|(key, _)| is_same(key)).map(|(_, field)| field)).copied()
+    }
+
+    fn of_column(&self, column: &Column) -> Option<Field> {
+        self.0.get(&column.letter).copied().or_else(|| self.of_heading(&column.heading))
+    }
+}
+
+/// One column and the field that it was recognised as.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct Column {
+    /// As the spreadsheet program names it: `A`, `AB`.
+    pub letter: String,
+    /// The heading as written, without line breaks; empty where there is none.
+    pub heading: String,
+    /// `None`: a person has to assign it, because its content may change who votes with what weight.
+    pub field: Option<Field>,
+}
+
+impl Column {
+    /// The heading, or the letter if there is none.
+    fn name(&self) -> String {
+        if self.heading.is_empty() { self.letter.clone() } else { super::cells::shown(None, &self.heading) }
+    }
+
+    /// Whether a cell repeats the heading, one of its two lines, or another word for it.
+    pub(super) fn is_headed(&self, text: &str) -> bool {
+        let (own, text) = (heading(&self.heading), heading(text));
+        !text.is_empty()
+            && (own.starts_with(&text)
+                || own.ends_with(&text)
+                || field_of(&text).is_some_and(|(field, _)| self.field == Some(field)))
+    }
+}
+
+/// What a column adds to its field.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Role {
+    /// The field's content.
+    Whole,
+    /// The part of the estate, before the building.
+    Part,
+    /// The floor, before the room.
+    Floor,
+    /// The floor, for parking spaces that are numbered anew on each.
+    Level,
+    /// A further area.
+    Addend,
+    /// A remark that says whether the row is about an owner.
+    Relation,
+    /// A remark that says whether the row is still true.
+    Standing,
+    /// The field of a further owner.
+    CoOwner(u32),
+}
+
+/// The lines of a table.
+#[derive(Debug, Clone, PartialEq, Eq)]
+enum Lines {
+    /// Positions in the sheet's lines.
+    Range(Range<usize>),
+    /// Cut from wider lines, or joined from two sheets.
+    Copied(Arc<Vec<Line>>),
+}
+
+impl Lines {
+    fn of<'a>(&'a self, sheet: &'a Sheet) -> &'a [Line] {
+        match self {
+            Self::Range(range) => sheet.lines.get(range.clone()).unwrap_or_default(),
+            Self::Copied(lines) => lines,
+        }
+    }
+}
+
+/// The position of a table in a sheet, and its columns.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct Layout {
+    /// Name of the sheet; empty for text files.
+    pub sheet: String,
+    /// Line of the headings (the lower, if there are two); `None` if there are none.
+    pub heading_line: Option<u32>,
+    /// From the left.
+    pub columns: Vec<Column>,
+    #[serde(skip)]
+    position: usize,
+    #[serde(skip)]
+    lines: Lines,
+    /// The positions of the columns.
+    #[serde(skip)]
+    by_field: BTreeMap<(Field, Role), Vec<usize>>,
+    /// What holds for the rows up to the first title between them.
+    #[serde(skip)]
+    pub(super) section: Section,
+    /// What was assumed. The first table also has the notes about the whole file.
+    #[serde(skip)]
+    pub(super) notes: Vec<Note>,
+    /// What the file says against its rows, by line.
+    #[serde(skip)]
+    pub(super) marks: BTreeMap<u32, Mark>,
+    /// The rows that are not in, by line. They stand here because the fields of a preview are released and closed.
+    #[serde(skip)]
+    pub(super) open_rows: BTreeMap<u32, OpenRow>,
+}
+
+impl Layout {
+    /// The heading of a field's first column; empty without one.
+    pub(super) fn heading_of(&self, field: Field) -> &str {
+        self.of(field).next().and_then(|index| self.columns.get(index)).map_or("", |column| &column.heading)
+    }
+
+    /// Whether the areas are those of a bill or of the inside, which differ from the registered ones.
+    pub(super) fn has_other_areas(&self) -> bool {
+        use meaning::{AreaKind, Meaning};
+        matches!(Meaning::of(self.heading_of(Field::Area)), Meaning::Area(AreaKind::Billed | AreaKind::Inner))
+    }
+
+    /// Positions of the columns that hold a field's content.
+    pub(super) fn of(&self, field: Field) -> impl Iterator<Item = usize> + '_ {
+        self.with_role(field, Role::Whole)
+    }
+
+    pub(super) fn with_role(&self, field: Field, role: Role) -> impl Iterator<Item = usize> + '_ {
+        self.by_field.get(&(field, role)).into_iter().flatten().copied()
+    }
+
+    pub(super) fn has(&self, field: Field) -> bool {
+        self.of(field).next().is_some()
+    }
+
+    /// The roles of the further owners that have columns of their own.
+    pub(super) fn co_owners(&self) -> impl Iterator<Item = Role> + '_ {
+        let all = (Field::Name, Role::CoOwner(0))..=(Field::Name, Role::CoOwner(u32::MAX));
+        self.by_field.range(all).map(|((_, role), _)| *role)
+    }
+
+    /// The lines below the headings.
+    pub(super) fn lines<'a>(&'a self, book: &'a Book) -> &'a [Line] {
+        book.sheets.get(self.position).map(|sheet| self.lines.of(sheet)).unwrap_or_default()
+    }
+}
+
+/// `A`, `B`, … `Z`, `AA`, …
+fn letter(index: usize) -> String {
+    let mut rest = index.min(MAX_COLUMNS);
+    let mut letters = Vec::new();
+    loop {
+        letters.push(char::from(b'A'.saturating_add(u8::try_from(rest.rem_euclid(26)).unwrap_or(0))));
+        match rest.div_euclid(26).checked_sub(1) {
+            Some(next) => rest = next,
+            None => break,
+        }
+    }
+    letters.into_iter().rev().collect()
+}

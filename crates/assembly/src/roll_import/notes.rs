@@ -1,0 +1,339 @@
+//! Sentences that tell the clerk what was assumed about a file and what was left out. They quote headings and sheets, never owners.
+
+use serde::Serialize;
+use yepiao_election::language::Text;
+
+use super::field::Field;
+
+/// Most names in one sentence.
+const LISTED: usize = 20;
+
+/// An assumption about a file.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub struct Note {
+    /// The kind of note, for programs.
+    pub code: &'static str,
+    /// Whether the roll may be wrong or incomplete unless somebody checks this.
+    pub check: bool,
+    /// In Chinese.
+    pub zh: String,
+    /// In English.
+    pub en: String,
+}
+
+/// Names in quotes, in Chinese and in English.
+fn listed(names: &[String]) -> Text<String> {
+    let quoted = names.iter().take(LISTED).map(|name| format!("“{name}”"));
+    let quoted: Vec<String> = quoted.chain((names.len() > LISTED).then(|| "…".to_owned())).collect();
+    [quoted.concat(), quoted.join(", ")]
+}
+
+/// A text file has no sheets.
+fn sheet(name: &str) -> Text<String> {
+    if name.is_empty() {
+        ["文件".into(), "the file".into()]
+    } else {
+        [format!("工作表“{name}”"), format!("sheet “{name}”")]
+    }
+}
+
+impl Note {
+    const fn new(code: &'static str, zh: String, en: String) -> Self {
+        Self { code, check: false, zh, en }
+    }
+
+    const fn warning(code: &'static str, zh: String, en: String) -> Self {
+        Self { code, check: true, zh, en }
+    }
+
+    /// Warnings come first, unused columns last.
+    pub(super) fn rank(&self) -> (bool, bool) {
+        (!self.check, self.code == "columns_unused")
+    }
+
+    pub(super) fn table_unread(name: &str, first: u32, last: u32, has_rows: bool) -> Self {
+        let [zh, en] = sheet(name);
+        if !has_rows {
+            return Self::new(
+                "sheet_unused",
+                format!("{zh}不是名册，未采用。"),
+                format!("Not used, because it is no roll: {en}."),
+            );
+        }
+        Self::warning(
+            "table_unread",
+            format!("{zh}第 {first}–{last} 行未采用：找不齐房号、面积、业主三列。如果是名册的一部分，请补上这三列再导入。"),
+            format!(
+                "Lines {first}–{last} of {en} are not used: room, area or owner has no column. If they belong to the roll, add it and import again."
+            ),
+        )
+    }
+
+    pub(super) fn sheet_hidden(name: &str) -> Self {
+        Self::warning(
+            "sheet_hidden",
+            format!("工作表“{name}”是隐藏的，未采用。如果要用，请取消隐藏再导入。"),
+            format!("Sheet “{name}” is hidden and not used. If it belongs to the roll, unhide it and import again."),
+        )
+    }
+
+    pub(super) fn formulas_unread(name: &str, count: usize) -> Self {
+        Self::warning(
+            "formulas_unread",
+            format!("工作表“{name}”有 {count} 个公式没有结果，按空白处理。如果缺了内容，请用 Excel 或 WPS 打开，保存后再导入。"),
+            format!(
+                "Formulas without a result in sheet “{name}” count as empty ({count}). If something is missing, open the file in Excel or WPS, save it and import again."
+            ),
+        )
+    }
+
+    pub(super) fn characters_broken(first: u32, lines: usize) -> Self {
+        Self::new(
+            "characters_broken",
+            format!("有 {lines} 行带着残缺的字（最先是第 {first} 行），其余内容照常读入。"),
+            format!("Lines with a broken character: {lines} (the first is line {first}). The rest of them is read."),
+        )
+    }
+
+    pub(super) fn characters_private(name: &str, lines: &[u32]) -> Self {
+        let [zh, en] = sheet(name);
+        let numbers = lines.iter().take(LISTED).map(u32::to_string);
+        let numbers: Vec<String> = numbers.chain((lines.len() > LISTED).then(|| "…".to_owned())).collect();
+        Self::warning(
+            "characters_private",
+            format!(
+                "{zh}第 {} 行有别的系统自造的字，印出来是方框，本人也打不出来。请照证件重新输入这个字，再导入。",
+                numbers.join("、")
+            ),
+            format!(
+                "A character in {en} is another program's own (lines: {}). It is printed as a box, and its owner cannot type it. Type it anew from the document and import again.",
+                numbers.join(", ")
+            ),
+        )
+    }
+
+    pub(super) fn parking_unread(column: &str, first: u32, rows: usize) -> Self {
+        Self::warning(
+            "parking_unread",
+            format!(
+                "“{column}”一列有 {rows} 行写着车位（最先是第 {first} 行），现在没有按车位算。如果这些行就是车位，请把这一列选作“用途”。"
+            ),
+            format!(
+                "Column “{column}” says parking in rows that do not count as parking ({rows}; the first is line {first}). If they are parking spaces, choose this column as the use."
+            ),
+        )
+    }
+
+    pub(super) fn headings_borrowed(name: &str, model: &str) -> Self {
+        let ([zh, en], [model_zh, model_en]) = (sheet(name), sheet(model));
+        Self::new(
+            "headings_borrowed",
+            format!("{zh}里没有列名的行，按{model_zh}的列名读入。"),
+            format!("Rows without headings in {en} are read under those of {model_en}."),
+        )
+    }
+
+    pub(super) fn sheets_linked(units: &str, owners: &str, key: &str) -> Self {
+        Self::new(
+            "sheets_linked",
+            format!("房屋取自“{units}”，业主取自“{owners}”，按“{key}”对应。"),
+            format!("Units come from “{units}” and their owners from “{owners}”, matched by “{key}”."),
+        )
+    }
+
+    pub(super) fn table_repeated(name: &str, original: &str, rows: usize) -> Self {
+        let ([zh, en], [original_zh, original_en]) = (sheet(name), sheet(original));
+        Self::new(
+            "table_repeated",
+            format!("{zh}有 {rows} 行和{original_zh}重复，只算一次。"),
+            format!("Rows of {en} that repeat {original_en} count once ({rows})."),
+        )
+    }
+
+    pub(super) fn column_guessed(column: &str, field: Field) -> Self {
+        Self::new(
+            "column_guessed",
+            format!("“{column}”一列按内容当作{}。", field.title()),
+            format!("Column “{column}” is read as {}, by its content.", field.key().replace('_', " ")),
+        )
+    }
+
+    pub(super) fn columns_unused(columns: &[String]) -> Self {
+        let [zh, en] = listed(columns);
+        Self::new("columns_unused", format!("没有用到的列：{zh}。"), format!("Columns that are not used: {en}."))
+    }
+
+    pub(super) fn area_chosen(column: &str, others: &[String]) -> Self {
+        let [zh, en] = listed(others);
+        Self::new("area_chosen", format!("面积按“{column}”；另有{zh}，未采用。"), format!("The area is “{column}”, not {en}."))
+    }
+
+    pub(super) fn areas_added(columns: &[String]) -> Self {
+        let [zh, en] = listed(columns);
+        Self::new("areas_added", format!("面积按{zh}相加。"), format!("The area is the sum of {en}."))
+    }
+
+    pub(super) fn area_uncertain(column: &str) -> Self {
+        Self::warning(
+            "area_uncertain",
+            format!("面积按“{column}”。表决要按房产证上的面积，请核对两者是否一样。"),
+            format!("The area is “{column}”. Votes count by the area on the certificate: check that it is the same."),
+        )
+    }
+
+    pub(super) fn decimal_comma() -> Self {
+        Self::new(
+            "decimal_comma",
+            "面积里的逗号当作小数点：89,56 是 89.56。".into(),
+            "The comma in areas is a decimal point: 89,56 is 89.56.".into(),
+        )
+    }
+
+    pub(super) fn owners_chosen(column: &str, others: &[String]) -> Self {
+        let [zh, en] = listed(others);
+        Self::new(
+            "owners_chosen",
+            format!("业主按“{column}”；另有{zh}，不算业主。"),
+            format!("The owners are “{column}”, not {en}."),
+        )
+    }
+
+    pub(super) fn owners_uncertain(column: &str) -> Self {
+        Self::warning(
+            "owners_uncertain",
+            format!("业主按“{column}”。请核对他们是不是产权人：租户和家属没有表决权。"),
+            format!("The owners are “{column}”. Check that they hold the titles: tenants and relatives have no vote."),
+        )
+    }
+
+    pub(super) fn co_owner_columns(columns: &[String]) -> Self {
+        let [zh, en] = listed(columns);
+        Self::new(
+            "co_owner_columns",
+            format!("{zh}算作同一套房的共有人。"),
+            format!("The people in {en} own their unit together."),
+        )
+    }
+
+    pub(super) fn one_certificate(rows: usize) -> Self {
+        Self::new(
+            "one_certificate",
+            format!("同一套房、同一个权证号的几个人算作共有人（{rows} 行）。"),
+            format!("People with the same unit and the same certificate own it together ({rows} rows)."),
+        )
+    }
+
+    pub(super) fn non_owners(rows: usize) -> Self {
+        Self::new(
+            "non_owners",
+            format!("{rows} 行写的是家属、租户等，不算业主。"),
+            format!("Rows of relatives and tenants are left out ({rows})."),
+        )
+    }
+
+    pub(super) fn examples(rows: usize) -> Self {
+        Self::new(
+            "examples",
+            format!("{rows} 行是模板里的示例，未采用。"),
+            format!("The template's example rows are left out ({rows})."),
+        )
+    }
+
+    pub(super) fn numbers_hidden(accepted: bool) -> Self {
+        let (zh, en) = if accepted {
+            ("按先前的决定，不写号码收进名册", "As decided before, these owners are taken without numbers")
+        } else {
+            (
+                "可以要一份完整的，也可以一次全部不写号码收进名册",
+                "Ask for the whole numbers, or take all these owners without them",
+            )
+        };
+        Self::new(
+            "numbers_hidden",
+            format!("给文件的人把证件号码遮住了。{zh}。"),
+            format!("The file hides the ID numbers on purpose. {en}."),
+        )
+    }
+
+    pub(super) fn stair_is_room(column: &str) -> Self {
+        Self::new("stair_is_room", format!("“{column}”一列当作房号。"), format!("Column “{column}” is the flat, not the stair."))
+    }
+
+    pub(super) fn floor_in_room(columns: &[String]) -> Self {
+        let [zh, en] = listed(columns);
+        Self::new(
+            "floor_in_room",
+            format!("房号由{zh}合成：3 层 02 是 302。"),
+            format!("Rooms are made of {en}: 02 on floor 3 is 302."),
+        )
+    }
+
+    pub(super) fn buildings_from_titles(buildings: &[String]) -> Self {
+        let [zh, en] = listed(buildings);
+        Self::new(
+            "buildings_from_titles",
+            format!("楼栋取自标题或工作表的名字：{zh}。"),
+            format!("Buildings come from titles or names of sheets: {en}."),
+        )
+    }
+
+    pub(super) fn parts(parts: &[String]) -> Self {
+        let [zh, en] = listed(parts);
+        Self::new(
+            "parts",
+            format!("小区分{zh}，写在楼栋前面。"),
+            format!("The names of buildings begin with their part of the estate: {en}."),
+        )
+    }
+
+    pub(super) fn no_buildings() -> Self {
+        Self::new(
+            "no_buildings",
+            "文件里没有楼栋，按只有一栋楼算。如果不止一栋，请补上“楼栋”一列再导入。".into(),
+            "The file names no building, so the estate is one. If it has several, add a column for them and import again.".into(),
+        )
+    }
+
+    pub(super) fn villas(rows: usize) -> Self {
+        Self::new(
+            "villas",
+            format!("{rows} 行只有楼栋，按独栋算，房号写作“整栋”。"),
+            format!("Buildings without rooms are one unit each, with the room “整栋” ({rows})."),
+        )
+    }
+
+    pub(super) fn use_assumed(rows: usize) -> Self {
+        Self::new(
+            "use_assumed",
+            format!("{rows} 行没有写明用途：标题、楼栋或房号里有车位、商铺、储藏字样的照此算，其余算住宅。"),
+            format!(
+                "Rows that name no use ({rows}) are homes, unless their title, building or room says parking, shop or storage."
+            ),
+        )
+    }
+
+    pub(super) fn basis_assumed() -> Self {
+        Self::new(
+            "basis_assumed",
+            "文件没有写面积依据：有权证号的记为“登记”，其余记为“合同”。这不影响计票。".into(),
+            "Areas are recorded as from the register where a row has a certificate, else as from the contract. The count does not depend on it.".into(),
+        )
+    }
+
+    pub(super) fn parking_without_area(rows: usize) -> Self {
+        Self::new(
+            "parking_without_area",
+            format!("{rows} 个车位没有面积，未收进名册；按本小区的规则，车位不计入表决。"),
+            format!("Parking spaces without an area are left out ({rows}); by the estate's rules parking does not count."),
+        )
+    }
+
+    pub(super) fn word_explained(word: &str, meaning: &str) -> Self {
+        let meaning = if meaning.is_empty() { "已售" } else { meaning };
+        Self::new(
+            "word_explained",
+            format!("按先前的决定，“{word}”当作“{meaning}”。"),
+            format!("As decided before, “{word}” means “{meaning}”."),
+        )
+    }
+}

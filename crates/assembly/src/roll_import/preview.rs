@@ -1,0 +1,246 @@
+//! Makes a roll from cells as a preview, before anything is stored: every row is in, corrected (and shown), or waiting.
+//!
+//! Pure and deterministic: the same file, mapping, decisions, rule and day give the same preview. This file compares rows about
+//! one unit or one number with each other; [`super::draft`] reads single rows.
+
+use std::collections::BTreeSet;
+
+use jiff::civil::Date;
+use yepiao_election::roll::{AreaBasis, Counting, HolderRow, Roll, RollFault, UnitAddress, UnitUse};
+
+use super::cells::{RowCell, whole};
+use super::code::{Correction, Repair, RowCode, RowPosition, Waiting};
+use super::decision::{Decision, DecisionsByRow};
+use super::doubt::OpenRow;
+use super::draft::Draft;
+use super::estate::Estate;
+use super::field::Field;
+use super::layout::{Layout, Mapping, recognise, settle_marks};
+use super::notes::Note;
+use super::reading::Reading;
+use super::sheet::{Book, ImportRefusal};
+use super::value::word;
+use super::{buildings, numbers, typed, units};
+
+/// A right holder imported from a row.
+#[derive(Clone, PartialEq, Eq)]
+pub struct ImportedHolder {
+    /// The row.
+    pub at: RowPosition,
+    /// The row for the roll.
+    pub row: HolderRow,
+    /// 手机号, digits only; not part of the roll.
+    pub phones: Vec<String>,
+}
+
+/// A row that is not in the roll, as far as it can be read.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Row {
+    /// The row.
+    pub at: RowPosition,
+    /// Which unit it is about; parts that are not known are empty.
+    pub unit: UnitAddress,
+    /// Whose; as many as are known.
+    pub names: Vec<String>,
+}
+
+/// The result of importing a file, before it is stored.
+pub struct Preview {
+    /// The tables that were read and their columns: to be shown, and corrected by a [`Mapping`].
+    pub layouts: Vec<Layout>,
+    /// Right holders of all rows that are in.
+    pub taken: Vec<ImportedHolder>,
+    /// Rows that wait, with every reason; sorted.
+    pub waiting: Vec<Waiting>,
+    /// The readable parts of the rows of [`Self::waiting`] and [`Self::held`]; sorted.
+    pub rows: Vec<Row>,
+    /// Rows without a fault that are held back because another row of their unit waits: a flat must not become one co-owner's
+    /// because the other's number is missing. Sorted.
+    pub held: Vec<RowPosition>,
+    /// Automatic corrections; sorted.
+    pub corrected: Vec<Correction>,
+    /// Lines below the headings that are no rows: sums, titles, examples, tenants, rows of a copied sheet.
+    pub skipped: Vec<RowPosition>,
+    /// Rows that a person left out.
+    pub left_out: Vec<RowPosition>,
+    /// Positions of decisions that had no effect: no such row, or nothing to confirm.
+    pub unused: Vec<usize>,
+    /// Columns that no sheet has and whose content was taken for granted: use by place, basis by certificate.
+    pub assumed: Vec<Field>,
+    /// The roll of what is in.
+    pub roll: Result<Roll, Vec<RollFault>>,
+}
+
+/// Reads a book as a roll. `today` decides who is a minor (the place's local date).
+pub fn preview(
+    book: &Book,
+    mapping: &Mapping,
+    decisions: &[Decision],
+    counting: Counting,
+    today: Date,
+) -> Result<Preview, ImportRefusal> {
+    preview_for_estate(book, mapping, decisions, counting, today, &Estate::default())
+}
+
+/// Like [`preview()`], with what is known about the estate.
+pub fn preview_for_estate(
+    book: &Book,
+    mapping: &Mapping,
+    decisions: &[Decision],
+    counting: Counting,
+    today: Date,
+    estate: &Estate,
+) -> Result<Preview, ImportRefusal> {
+    let mut layouts = recognise(book, mapping)?;
+    settle_marks(&mut layouts, today);
+    let decided = DecisionsByRow::new(decisions);
+    let mut reading = Reading::of(book, &layouts, &decided, estate, today);
+    buildings::divide_rooms_with_floors(&mut reading);
+    buildings::divide_behind_names(&mut reading);
+    buildings::name_by_parts(&mut reading, estate.has_parts);
+    buildings::add_levels(&mut reading);
+    buildings::find_villas(&mut reading);
+    buildings::doubt_odd_places(&mut reading, &layouts);
+    units::compare(&mut reading);
+    // A decision may turn a row into one that is dropped below: a parking space without an area, or a repetition.
+    let mut used = decided.list_used(&reading.drafts);
+    if !counting.parking_as_area {
+        reading.skip(|draft| draft.likely_use() == UnitUse::Parking && draft.area.is_none(), Note::parking_without_area);
+    }
+    let is_assumed = |draft: &&Draft| draft.purpose.is_none() && !draft.waits.iter().any(|wait| wait.column == Some(Field::Use));
+    reading.note(reading.drafts.iter().filter(is_assumed).count(), Note::use_assumed);
+    reading.notes.extend(layouts.iter().any(|layout| !layout.has(Field::AreaBasis)).then(Note::basis_assumed));
+    let Reading { mut drafts, mut skipped, left_out, notes } = reading;
+    skipped.sort_unstable();
+    if let Some(first) = layouts.first_mut() {
+        first.notes.extend(notes);
+    }
+    let mut waiting = unknown_columns(&layouts, &decided);
+    numbers::compare(&mut drafts);
+    let (repeated, held) = units::settle(&mut drafts);
+
+    used.extend(decided.list_used(&drafts));
+    let unused = decided.unused(&used, &left_out, &waiting, &layouts);
+    let mut corrected: Vec<Correction> = repeated;
+    let (mut taken, mut rows) = (Vec::with_capacity(drafts.len()), Vec::new());
+    for mut draft in drafts {
+        assume(&mut draft, &layouts);
+        let is_in = draft.waits.is_empty() && !held.contains(&draft.at);
+        if is_in {
+            taken.extend(holders(&draft));
+        } else {
+            let names = draft.owners.iter().map(|owner| owner.name.clone()).collect();
+            rows.push(Row { at: draft.at, unit: draft.address.clone(), names });
+            let row = OpenRow { owners: draft.owners, area: draft.area, remarks: draft.remarks, doubts: draft.doubts };
+            if let Some(layout) = layouts.get_mut(draft.at.table) {
+                layout.open_rows.insert(draft.at.line, row);
+            }
+        }
+        waiting.append(&mut draft.waits);
+        corrected.append(&mut draft.corrections);
+    }
+    waiting.sort();
+    corrected.sort();
+    rows.sort_by_key(|row| row.at);
+    let holders: Vec<&HolderRow> = taken.iter().map(|taken| &taken.row).collect();
+    let assumed = [Field::Use, Field::AreaBasis].into_iter().filter(|field| !layouts.iter().any(|layout| layout.has(*field)));
+    let assumed = assumed.collect();
+    let roll = Roll::build_borrowed(&holders, counting);
+    let held = held.into_iter().collect();
+    Ok(Preview { layouts, taken, waiting, rows, held, corrected, skipped, left_out, unused, assumed, roll })
+}
+
+impl Preview {
+    /// What was assumed about the file and what was left out; first what somebody should check.
+    pub fn notes(&self) -> Vec<&Note> {
+        let mut seen = BTreeSet::new();
+        let mut notes: Vec<&Note> =
+            self.layouts.iter().flat_map(|layout| &layout.notes).filter(|note| seen.insert(*note)).collect();
+        notes.sort_by_key(|note| note.rank());
+        notes
+    }
+
+    /// The cells of a row of the book that this preview was made from. `None` if there is no such line below the headings.
+    pub fn cells(&self, book: &Book, at: RowPosition) -> Option<Vec<RowCell>> {
+        let layout = self.layouts.get(at.table)?;
+        let line = layout.lines(book).iter().find(|line| line.number == at.line)?;
+        Some(whole(layout, line))
+    }
+
+    /// The unit of a row, also of one that was left out. `None` if there is no such row.
+    pub fn unit(&self, book: &Book, at: RowPosition) -> Option<UnitAddress> {
+        if let Some(taken) = self.taken.iter().find(|taken| taken.at == at) {
+            return Some(taken.row.address.clone());
+        }
+        if let Some(row) = self.rows.iter().find(|row| row.at == at) {
+            return Some(row.unit.clone());
+        }
+        let cells = self.cells(book, at)?;
+        let text = |field| cells.iter().find(|cell| cell.field == Some(field)).map(|cell| cell.text.clone()).unwrap_or_default();
+        let room = Some(text(Field::Room)).filter(|room| !room.is_empty()).unwrap_or_else(|| text(Field::Address));
+        Some(typed::address(&UnitAddress { building: text(Field::Building), stair: text(Field::Stair), room }))
+    }
+}
+
+/// Fills in use and basis of the area, which a roll needs: use by the place's name, basis by whether there is a certificate.
+/// Shown as a correction if the file has such a column.
+fn assume(draft: &mut Draft, layouts: &[Layout]) {
+    let has = |field| layouts.get(draft.at.table).is_some_and(|layout| layout.has(field));
+    let (use_column, basis_column) = (has(Field::Use), has(Field::AreaBasis));
+    if draft.purpose.is_none() {
+        let purpose = draft.likely_use();
+        draft.purpose = Some(purpose);
+        if use_column && !draft.waits.iter().any(|wait| wait.column == Some(Field::Use)) {
+            draft.correct(Field::Use, "", word::purpose_word(purpose), Repair::UseAssumed);
+        }
+    }
+    if draft.basis.is_none() {
+        let basis = if draft.certificate.is_empty() { AreaBasis::Contract } else { AreaBasis::Register };
+        draft.basis = Some(basis);
+        if basis_column {
+            let from = std::mem::take(&mut draft.basis_text);
+            draft.correct(Field::AreaBasis, &from, word::basis_word(basis), Repair::BasisAssumed);
+        }
+    }
+}
+
+/// Columns with content that are not recognised and that nobody has confirmed. They wait for a decision, so their content is
+/// never left out silently.
+fn unknown_columns(layouts: &[Layout], decided: &DecisionsByRow<'_>) -> Vec<Waiting> {
+    let mut waiting = Vec::new();
+    for (table, layout) in layouts.iter().enumerate() {
+        let at = RowPosition { table, line: layout.heading_line.unwrap_or(1) };
+        if decided.confirmed(at).contains(&RowCode::ColumnUnknown) {
+            continue;
+        }
+        for column in layout.columns.iter().filter(|column| column.field.is_none()) {
+            let found = format!("{} {}", column.letter, column.heading).trim().to_owned();
+            waiting.push(Waiting { at, code: RowCode::ColumnUnknown, column: None, found, others: Vec::new() });
+        }
+    }
+    waiting
+}
+
+fn holders(draft: &Draft) -> Vec<ImportedHolder> {
+    // Both were assumed before, where the row does not say them.
+    let (purpose, basis) = (draft.purpose.unwrap_or(UnitUse::Residential), draft.basis.unwrap_or(AreaBasis::Contract));
+    let owners = draft.owners.iter();
+    let rows = owners.map(|owner| ImportedHolder {
+        at: draft.at,
+        row: HolderRow {
+            address: draft.address.clone(),
+            purpose,
+            area: draft.area.unwrap_or(0),
+            area_basis: basis,
+            certificate: draft.certificate.clone(),
+            name: owner.name.clone(),
+            identity: owner.identity.clone(),
+            share: owner.share.clone(),
+            developer: draft.developer,
+            representative: draft.representative.clone(),
+            guardian: draft.guardian.clone(),
+        },
+        phones: owner.phones.clone(),
+    });
+    rows.collect()
+}

@@ -1,0 +1,294 @@
+//! Asks the people who have the data (developer, property company) about the rows that wait: a workbook goes out, they fill in
+//! what is missing, and it comes back.
+//!
+//! Each line names its row by a code, so lines may be sorted or deleted on the way. The code contains a part of the file's digest:
+//! answers to another file are not taken for answers to this one.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use rust_xlsxwriter::{
+    Color, DataValidation, DocProperties, ExcelDateTime, Format, FormatBorder, Workbook, Worksheet, XlsxError,
+};
+
+use super::cells::discreet;
+use super::code::{RowCode, RowPosition, Waiting};
+use super::field::Field;
+use super::preview::{Preview, Row};
+use super::sheet::{Book, Kind, Line};
+use super::value::width::{plain, tight};
+
+/// Heading of the codes.
+const CODE: &str = "编号";
+/// Heading of the verdicts.
+const VERDICT: &str = "或者选一个答复";
+/// What stands before the title of a column to fill in.
+const FILL: &str = "请填：";
+/// The row is right as it is.
+const RIGHT: &str = "没有错";
+/// The row does not belong into the roll.
+const WRONG: &str = "这一行要删除";
+/// Characters of the file's digest in a code.
+const MARK: usize = 6;
+/// In how many lines the headings are searched.
+const HEAD: usize = 20;
+
+/// What the people who have the data say about a row.
+#[derive(Clone, PartialEq, Eq)]
+pub struct RowAnswer {
+    /// The row.
+    pub at: RowPosition,
+    /// New texts by column.
+    pub texts: Vec<(Field, String)>,
+    /// Whether the row is right as it is (`true`) or has to go (`false`).
+    pub verdict: Option<bool>,
+}
+
+/// Why a workbook holds no answers to an import.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum AnswersFault {
+    /// It is no such workbook.
+    NoQuestions,
+    /// It answers questions about another file.
+    OtherFile,
+    /// Nothing was filled in.
+    Empty,
+}
+
+/// The columns that answer a reason.
+const fn asked(code: RowCode, column: Option<Field>) -> &'static [Field] {
+    match code {
+        RowCode::IdLostDigits | RowCode::IdCheckDigit | RowCode::IdMissing => &[Field::IdNumber],
+        RowCode::AreaMissing | RowCode::AreaNotPositive | RowCode::AreaImplausible => &[Field::Area],
+        RowCode::UnitMissing => &[Field::Building, Field::Stair, Field::Room],
+        RowCode::OwnerPlaceholder | RowCode::OwnerMissing | RowCode::OwnerDeceased | RowCode::TwoOwnersUnclear => {
+            &[Field::Name, Field::IdNumber]
+        }
+        RowCode::MinorWithoutGuardian => &[Field::Guardian],
+        RowCode::ColumnUnknown if matches!(column, Some(Field::Developer)) => &[Field::Developer],
+        RowCode::ColumnUnknown => &[Field::Use],
+        RowCode::UnitTwice => &[],
+    }
+}
+
+/// The question, as it is put to a stranger.
+fn question(wait: &Waiting) -> &'static str {
+    match wait.code {
+        RowCode::OwnerPlaceholder if wait.is_outdated() => "这一行标着已注销、过户或迁出：现在的业主是谁？",
+        RowCode::IdLostDigits => "证件号码少了几位，请填全",
+        RowCode::IdCheckDigit => "证件号码有一位不对，请核对",
+        RowCode::IdMissing => "缺证件号码",
+        RowCode::AreaMissing => "缺专有面积",
+        RowCode::AreaNotPositive => "面积不对，请填正确的",
+        RowCode::AreaImplausible => "面积太大或太小，请核对",
+        RowCode::UnitTwice => "同一套房有几行：都是共有人，还是有一行要删除？",
+        RowCode::UnitMissing => "房号不清楚",
+        RowCode::OwnerPlaceholder => "没有写业主的姓名",
+        RowCode::OwnerMissing => "缺业主姓名",
+        RowCode::OwnerDeceased => "业主已去世，现在的权利人是谁？",
+        RowCode::MinorWithoutGuardian => "业主未满18岁，监护人是谁？",
+        RowCode::TwoOwnersUnclear => "姓名和证件号码对不上，请写全每一位，用顿号分开",
+        RowCode::ColumnUnknown => "看不懂这一格",
+    }
+}
+
+/// The code of a row in the workbook: `R1-17-3fa91c`. Begins with a letter, so that no spreadsheet takes it for a date.
+fn code_of(at: RowPosition, file: &str) -> String {
+    format!("R{}-{}-{}", at.table.saturating_add(1), at.line, file.get(..MARK).unwrap_or(file))
+}
+
+/// Row and mark of a code.
+fn row_of(code: &str) -> Option<(RowPosition, String)> {
+    let code = tight(code).to_lowercase();
+    let mut parts = code.strip_prefix('r')?.split('-');
+    let (table, line, mark) = (parts.next()?.parse::<usize>().ok()?, parts.next()?.parse().ok()?, parts.next()?);
+    (parts.next().is_none()).then_some((RowPosition { table: table.checked_sub(1)?, line }, mark.to_owned()))
+}
+
+/// A workbook that asks about rows. `file`: hexadecimal digest of the imported file. `wanted`: the rows; those that do not wait are
+/// left out.
+pub fn questions(preview: &Preview, file: &str, wanted: &BTreeSet<RowPosition>) -> Result<Vec<u8>, XlsxError> {
+    let mut reasons: BTreeMap<RowPosition, Vec<&Waiting>> = BTreeMap::new();
+    for wait in preview.waiting.iter().filter(|wait| wanted.contains(&wait.at)) {
+        reasons.entry(wait.at).or_default().push(wait);
+    }
+    // Columns that nobody understood are the importer's question.
+    let rows = preview.rows.iter().filter_map(|row| Some((row, reasons.get(&row.at)?)));
+    let rows: Vec<(&Row, &Vec<&Waiting>)> = rows.collect();
+    let all: BTreeSet<Field> = rows.iter().flat_map(|(_, reasons)| fields(reasons)).collect();
+    let mut workbook = Workbook::new();
+    // Otherwise the time of making would stand in it.
+    workbook.set_properties(&DocProperties::new().set_creation_datetime(&ExcelDateTime::from_ymd(2026, 1, 1)?));
+    write(workbook.add_worksheet(), &rows, &all.into_iter().collect::<Vec<_>>(), file)?;
+    workbook.save_to_buffer()
+}
+
+fn fields<'w>(reasons: &'w [&Waiting]) -> impl Iterator<Item = Field> + 'w {
+    reasons.iter().flat_map(|wait| asked(wait.code, wait.column)).copied()
+}
+
+fn write(sheet: &mut Worksheet, rows: &[(&Row, &Vec<&Waiting>)], all: &[Field], file: &str) -> Result<(), XlsxError> {
+    // A text stays a text, also after somebody has clicked into its cell: no formula begins from a name.
+    let text = Format::new().set_num_format("@").set_quote_prefix();
+    let (heading, soft) = (text.clone().set_bold().set_text_wrap(), text.clone().set_font_color(Color::Gray));
+    let empty = Format::new().set_num_format("@").set_background_color(Color::RGB(0x00FF_F2B3)).set_border(FormatBorder::Thin);
+    sheet.set_name("请补填")?;
+    sheet.write_string_with_format(0, 0, "请填黄色的格子，填好后把这份文件发回来。“编号”请不要改。", &text.clone().set_bold())?;
+    let known =
+        [(CODE, 16), ("楼栋", 8), ("单元", 8), ("房号", 10), ("权利人姓名", 16), ("请核对什么", 40), ("名册上现在写的", 24)];
+    let titles = known.map(|(title, width)| (title.to_owned(), width)).into_iter();
+    let titles = titles.chain(all.iter().map(|field| (format!("{FILL}{}", field.title()), 24))).chain([(VERDICT.to_owned(), 18)]);
+    for (column, (title, width)) in (0_u16..).zip(titles) {
+        sheet.write_string_with_format(1, column, title, &heading)?;
+        sheet.set_column_width(column, width)?;
+    }
+    let verdict = u16::try_from(known.len().saturating_add(all.len())).unwrap_or(u16::MAX);
+    for (line, (row, reasons)) in (2_u32..).zip(rows) {
+        let questions: Vec<&str> = reasons.iter().copied().map(question).collect();
+        let found = reasons
+            .iter()
+            .filter(|wait| !matches!(wait.code, RowCode::UnitTwice | RowCode::OwnerDeceased) && !wait.is_outdated());
+        let found: BTreeSet<String> = found.map(|wait| discreet(wait.column, &wait.found)).collect();
+        let found = found.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>().join("；");
+        let names = row.names.join("、");
+        let unit = &row.unit;
+        let cells = [&code_of(row.at, file), &unit.building, &unit.stair, &unit.room, &names, &questions.join("；"), &found];
+        for (column, cell) in (0_u16..).zip(cells) {
+            sheet.write_string_with_format(line, column, cell, if column == 0 { &soft } else { &text })?;
+        }
+        let wanted: BTreeSet<Field> = fields(reasons).collect();
+        for (column, field) in (u16::try_from(known.len()).unwrap_or(u16::MAX)..).zip(all) {
+            if wanted.contains(field) {
+                sheet.write_blank(line, column, &empty)?;
+            }
+        }
+        sheet.write_blank(line, verdict, &empty)?;
+    }
+    let last = u32::try_from(rows.len()).unwrap_or(u32::MAX).saturating_add(1).max(2);
+    sheet.add_data_validation(2, verdict, last, verdict, &DataValidation::new().allow_list_strings(&[RIGHT, WRONG])?)?;
+    sheet.set_freeze_panes(2, 1)?;
+    Ok(())
+}
+
+/// Reads the answers in a workbook that [`questions`] made, or in a text that a spreadsheet program made of it.
+pub fn answers(book: &Book, file: &str) -> Result<Vec<RowAnswer>, AnswersFault> {
+    let (mut all, mut asked, mut others) = (Vec::new(), false, false);
+    for sheet in &book.sheets {
+        let headed = sheet.lines.iter().take(HEAD).enumerate();
+        let Some((head, headings)) = headed.map(|(index, line)| (index, Headings::of(line))).find(|(_, own)| own.code.is_some())
+        else {
+            continue;
+        };
+        for line in sheet.lines.iter().skip(head.saturating_add(1)) {
+            let code = headings.code.and_then(|column| line.cell(column)).and_then(|cell| row_of(&cell.text));
+            let Some((at, mark)) = code else { continue };
+            asked = true;
+            if file.get(..MARK) == Some(mark.as_str()) {
+                all.extend(headings.answer(at, line));
+            } else {
+                others = true;
+            }
+        }
+    }
+    match (all.is_empty(), others, asked) {
+        (false, ..) => Ok(all),
+        (true, true, _) => Err(AnswersFault::OtherFile),
+        (true, false, true) => Err(AnswersFault::Empty),
+        (true, false, false) => Err(AnswersFault::NoQuestions),
+    }
+}
+
+/// The columns of a workbook that came back.
+struct Headings {
+    code: Option<usize>,
+    verdict: Option<usize>,
+    texts: Vec<(usize, Field)>,
+}
+
+impl Headings {
+    fn of(line: &Line) -> Self {
+        let titles: Vec<String> = line.cells.iter().map(|cell| tight(&cell.text)).collect();
+        let at = |title: &str| titles.iter().position(|own| *own == tight(title));
+        let field = |title: &String| Field::named(title.strip_prefix(tight(FILL).as_str())?);
+        let texts = titles.iter().enumerate().filter_map(|(column, title)| Some((column, field(title)?))).collect();
+        Self { code: at(CODE), verdict: at(VERDICT), texts }
+    }
+
+    fn answer(&self, at: RowPosition, line: &Line) -> Option<RowAnswer> {
+        // A date was a room or a share once; which, nobody knows any more.
+        let text = |column: usize| line.cell(column).filter(|cell| cell.kind != Kind::Date).map(|cell| plain(&cell.text));
+        let texts = self.texts.iter().filter_map(|(column, field)| Some((*field, text(*column)?)));
+        let texts: Vec<(Field, String)> = texts.filter(|(_, text)| !text.is_empty()).collect();
+        let verdict = self.verdict.and_then(text).and_then(|verdict| match tight(&verdict) {
+            verdict if verdict == tight(RIGHT) => Some(true),
+            verdict if verdict == tight(WRONG) => Some(false),
+            _ => None,
+        });
+        (!texts.is_empty() || verdict.is_some()).then_some(RowAnswer { at, texts, verdict })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::Read as _;
+
+    use yepiao_election::roll::Counting;
+
+    use super::*;
+    use crate::roll_import::sheet::Cell;
+    use crate::roll_import::{Mapping, preview, read};
+
+    const FILE: &str = "0123456789abcdef";
+
+    fn of(rows: &str) -> Preview {
+        let text = format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码\n{rows}");
+        let (counting, today) = (Counting { parking_as_area: false }, jiff::civil::date(2026, 6, 1));
+        preview(&read(text.as_bytes()).unwrap(), &Mapping::default(), &[], counting, today).unwrap()
+    }
+
+    fn asked(preview: &Preview) -> Vec<u8> {
+        questions(preview, FILE, &preview.waiting.iter().map(|wait| wait.at).collect()).unwrap()
+    }
+
+    #[test]
+    fn what_is_filled_in_comes_back() {
+        let preview = of("1,1,101,50,张三,\n1,1,102,,李四,990104196705178472\n1,1,103,50,王五,99010419781216883X\n");
+        let mut book = read(&asked(&preview)).unwrap();
+        assert_eq!(answers(&book, FILE).err(), Some(AnswersFault::Empty));
+        let lines = &mut book.sheets[0].lines;
+        let titles: Vec<String> = lines[1].cells.iter().map(|cell| cell.text.clone()).collect();
+        assert_eq!(
+            titles[4..],
+            ["权利人姓名", "请核对什么", "名册上现在写的", "请填：专有面积", "请填：证件号码", "或者选一个答复"]
+        );
+        assert_eq!((lines.len(), lines[2].cells[4].text.as_str()), (4, "张三"));
+        for line in &mut lines[2..] {
+            line.cells.resize(10, Cell::default());
+        }
+        lines[2].cells[8] = Cell::text(" 990104194702218134 ");
+        lines[3].cells[9] = Cell::text(WRONG);
+        lines.swap(2, 3);
+        let answered = answers(&book, FILE).unwrap_or_default();
+        let at = |line| RowPosition { table: 0, line };
+        assert!(answered[0] == RowAnswer { at: at(3), texts: Vec::new(), verdict: Some(false) });
+        let number = (Field::IdNumber, "990104194702218134".to_owned());
+        assert!(answered[1] == RowAnswer { at: at(2), texts: vec![number], verdict: None });
+        assert_eq!(answers(&book, "ffffffff").err(), Some(AnswersFault::OtherFile));
+        assert_eq!(answers(&read("房号,姓名\n1,2\n".as_bytes()).unwrap(), FILE).err(), Some(AnswersFault::NoQuestions));
+    }
+
+    #[test]
+    fn no_formula_begins_from_a_name() {
+        let preview = of("1,1,101,50,=1+1,\n1,1,102,50,@SUM(A1),\n1,1,+103,50,-2,\n");
+        let bytes = asked(&preview);
+        let mut parts = zip::ZipArchive::new(std::io::Cursor::new(&bytes)).unwrap();
+        let mut text = String::new();
+        parts.by_name("xl/worksheets/sheet1.xml").unwrap().read_to_string(&mut text).unwrap();
+        assert!(!text.contains("<f>") && !text.contains("<f "));
+        text.clear();
+        parts.by_name("xl/styles.xml").unwrap().read_to_string(&mut text).unwrap();
+        assert!(text.contains("quotePrefix=\"1\""));
+        let lines = read(&bytes).unwrap().sheets.remove(0).lines;
+        let cells: Vec<String> = lines.iter().flat_map(|line| line.cells.iter().map(|cell| cell.text.to_string())).collect();
+        assert!(cells.iter().any(|cell| cell == "=**"), "{cells:?}");
+    }
+}

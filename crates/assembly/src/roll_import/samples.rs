@@ -1,0 +1,63 @@
+//! Shows what stands in a column to the person who says what it means, without showing whom it is about.
+
+use std::collections::BTreeMap;
+
+use yepiao_election::roll::masked_name;
+
+use super::cells::{discreet, shown};
+use super::field::Field;
+use super::layout::{Column, Layout};
+use super::lines::{LineKind, classify};
+use super::preview::Preview;
+use super::sheet::{Book, Line};
+use super::typed::is_organisation;
+
+/// Texts shown of each column.
+const SAMPLES: usize = 3;
+/// From how many cells on a text is a word, such as a use, and not somebody's name.
+const SHARED: usize = 10;
+
+impl Preview {
+    /// Up to three different texts of each column, by sheet and column. Names, ID numbers and phone numbers are masked; in a
+    /// column that is not understood, so is every text that may be a person's name.
+    pub fn samples(&self, book: &Book) -> Vec<Vec<Vec<String>>> {
+        let of_layout = |layout: &Layout| {
+            let rows: Vec<&Line> = layout.lines(book).iter().filter(|line| classify(layout, line) == LineKind::Row).collect();
+            layout.columns.iter().enumerate().map(|(index, column)| of_column(&rows, index, column)).collect()
+        };
+        self.layouts.iter().map(of_layout).collect()
+    }
+}
+
+/// A cell that lists several names may have a person's among them.
+fn names_only_an_organisation(text: &str) -> bool {
+    is_organisation(text) && text.chars().all(|sign| sign.is_alphanumeric() || "（）()".contains(sign))
+}
+
+fn of_column(rows: &[&Line], index: usize, column: &Column) -> Vec<String> {
+    let texts = rows.iter().filter_map(|line| line.cell(index)).map(|cell| cell.text.trim()).filter(|text| !text.is_empty());
+    let known = column.field.filter(|field| *field != Field::Ignored);
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    if known.is_none() {
+        for text in texts.clone() {
+            let count = counts.entry(text).or_default();
+            *count = count.saturating_add(1);
+        }
+    }
+    let may_be_name = |text: &str| text.chars().any(char::is_alphabetic) && counts.get(text).is_some_and(|count| *count < SHARED);
+    let mut samples = Vec::new();
+    for text in texts {
+        let sample = match known {
+            Some(field) => discreet(Some(field), &shown(Some(field), text)),
+            None if may_be_name(text) && !names_only_an_organisation(text) => masked_name(text, None),
+            None => shown(None, text),
+        };
+        if !samples.contains(&sample) {
+            samples.push(sample);
+        }
+        if samples.len() == SAMPLES {
+            break;
+        }
+    }
+    samples
+}

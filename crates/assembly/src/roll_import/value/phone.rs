@@ -1,0 +1,19 @@
+//! Phone numbers 手机号 in a cell.
+
+pub(in crate::roll_import) use crate::spelling::phone::{is_phone, phones};
+
+/// `13812345678` → `138****5678`: enough to compare with paper, too little to call.
+pub(in crate::roll_import) fn masked(text: &str) -> String {
+    super::identity::masked_digits(text, 3, 4)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_number_is_shown_in_part() {
+        assert_eq!(masked("13812345678/13912345679"), "138****5678/139****5679");
+        assert_eq!(masked("1234"), "****");
+    }
+}

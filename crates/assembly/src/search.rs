@@ -1,0 +1,151 @@
+//! What staff type to find somebody or something in a list: an address in any spelling, a name or its beginning, or a number.
+
+use yepiao_election::roll::UnitAddress;
+
+use super::roll_import::typed;
+use super::spelling::fold::{fold, fold_for_search};
+use super::spelling::{address, name};
+
+/// The words of a search, prepared once for many rows.
+#[derive(Debug)]
+pub struct Search {
+    /// Folded, without spaces.
+    text: String,
+    /// The same with digits for Chinese numbers. `None` for one character, because 一 would find every text with a 1.
+    text_in_digits: Option<String>,
+    /// What an address would have to be; empty parts fit every address.
+    addresses: Vec<UnitAddress>,
+    /// What the words mean as a whole address, however a roll divides it.
+    whole: Vec<UnitAddress>,
+    /// The beginning of a name. `None` if the words contain a digit, because then they are an address or a number.
+    name: Option<String>,
+}
+
+fn plain(text: &str) -> String {
+    fold(text).replace(' ', "")
+}
+
+/// Whether two parts of an address differ at most in leading zeros and script.
+fn is_same_part(asked: &str, own: &str) -> bool {
+    asked.trim_start_matches('0') == own.trim_start_matches('0')
+        || (!asked.is_ascii() && !own.is_ascii() && fold(asked) == fold(own))
+}
+
+impl Search {
+    /// Prepares what somebody typed.
+    pub fn new(words: &str) -> Self {
+        let mut addresses = address::partial_addresses(words);
+        addresses.retain(|unit| [&unit.building, &unit.stair, &unit.room].iter().any(|part| !part.is_empty()));
+        let name = name::to_key(&typed::name(words));
+        let name = Some(name).filter(|name| !name.is_empty() && !name.contains(|character: char| character.is_ascii_digit()));
+        let whole =
+            address::exact_addresses(&UnitAddress { building: String::new(), stair: String::new(), room: words.to_owned() });
+        let text = plain(words);
+        let text_in_digits = (text.chars().count() > 1).then(|| fold_for_search(words));
+        Self { text, text_in_digits, addresses, whole, name }
+    }
+
+    /// Whether this unit is meant.
+    pub fn is_unit(&self, unit: &UnitAddress) -> bool {
+        let fits = |asked: &str, own: &str| asked.is_empty() || (!own.is_empty() && is_same_part(asked, own));
+        let meant = |asked: &UnitAddress| {
+            fits(&asked.room, &unit.room)
+                && fits(&asked.stair, &unit.stair)
+                && (fits(&asked.building, &unit.building) || address::may_mean_building(&asked.building, &unit.building))
+        };
+        self.addresses.iter().any(meant) || self.whole.contains(unit)
+    }
+
+    /// Whether a name begins with the words, in any script and case.
+    pub fn is_name(&self, name: &str) -> bool {
+        let mut characters = name::list_characters(name);
+        self.name.as_ref().is_some_and(|own| own.chars().all(|character| characters.next() == Some(character)))
+    }
+
+    /// Whether the words can be a name.
+    pub const fn is_for_name(&self) -> bool {
+        self.name.is_some()
+    }
+
+    /// Whether the words ask for more of a name than its first character, which masked names show to everybody.
+    pub fn unmasks_names(&self) -> bool {
+        self.name.as_ref().is_some_and(|own| own.chars().count() > 1)
+    }
+
+    /// Whether this is the number of something, `17` or `K7P4-92XD`, or the beginning of such a serial.
+    pub fn is_number(&self, number: &str) -> bool {
+        let own = |text: &str| text.replace('-', "").to_lowercase();
+        let (asked, number) = (own(&self.text), own(number));
+        asked == number || (asked.len() >= 4 && number.starts_with(&asked))
+    }
+
+    /// Whether a text contains the words.
+    pub fn is_in(&self, text: &str) -> bool {
+        plain(text).contains(&self.text)
+            || self.text_in_digits.as_ref().is_some_and(|words| fold_for_search(text).contains(words))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn unit(building: &str, stair: &str, room: &str) -> UnitAddress {
+        UnitAddress { building: building.into(), stair: stair.into(), room: room.into() }
+    }
+
+    #[test]
+    fn a_room_is_found_in_any_spelling() {
+        let home = unit("3", "2", "501");
+        for words in [
+            "3-2-501",
+            "3栋2单元501",
+            "３号楼二单元501室",
+            "湖光小区3栋2单元501",
+            "501",
+            "501室",
+            "3栋",
+            "3-2",
+            "3栋2单元",
+            "2单元501",
+            "3栋501",
+            " 3 - 501 ",
+            "3-2-0501",
+            "3號樓 2 501",
+            "叁栋二单元五楼一号",
+        ] {
+            assert!(Search::new(words).is_unit(&home), "{words}");
+        }
+        for words in
+            ["502", "五栋2单元501", "2栋501", "4-2-501", "3-1-501", "3-1", "4栋", "2栋", "1单元501", "王", "50", "栋", "-", "室"]
+        {
+            assert!(!Search::new(words).is_unit(&home), "{words}");
+        }
+        for words in ["商业", "商业-101", "商业101号铺"] {
+            assert!(Search::new(words).is_unit(&unit("商业", "", "101")), "{words}");
+        }
+        assert!(Search::new("b001").is_unit(&unit("地库", "", "B001")));
+    }
+
+    #[test]
+    fn names_are_found_by_their_beginning() {
+        for words in ["王", "王小", "王小明", " 王　小明 ", "王·小"] {
+            assert!(Search::new(words).is_name("王小明"), "{words}");
+        }
+        for words in ["小明", "王大", "王小明明", "501", "3栋"] {
+            assert!(!Search::new(words).is_name("王小明"), "{words}");
+        }
+        assert!(Search::new("陳國").is_name("陈国华") && Search::new("anna b").is_name("ANNA BERG"));
+        assert!(!Search::new("王").unmasks_names() && Search::new("王小").unmasks_names() && !Search::new("501").unmasks_names());
+    }
+
+    #[test]
+    fn numbers_and_texts_are_found() {
+        for (words, number) in [("17", "17"), ("k7p4-92xd", "K7P492XD"), ("K7P4 92XD", "K7P4-92XD"), ("K7P4", "K7P492XD")] {
+            assert!(Search::new(words).is_number(number), "{words}");
+        }
+        assert!(!Search::new("1").is_number("17") && !Search::new("K7").is_number("K7P492XD"));
+        assert!(Search::new("业主 大会").is_in("湖光小区首次业主大会") && Search::new("WANG").is_in("wang.ming"));
+        assert!(Search::new("花園2期").is_in("南湖花园二期") && !Search::new("一").is_in("1号门"));
+    }
+}

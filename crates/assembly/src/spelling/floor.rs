@@ -1,0 +1,93 @@
+//! Reads the floor in a room's number. Some numbers have two readings, so the other rooms of the stair are asked too.
+
+use std::collections::HashMap;
+
+use yepiao_election::roll::UnitAddress;
+
+use super::fold::fold;
+use super::pieces::{self, Kind, Piece, Role};
+
+/// A number above this is no floor of a block of flats.
+const MAX_FLOOR: u16 = 99;
+/// A floor of one stair seldom has more doors.
+const USUAL_DOORS: u16 = 8;
+/// Fewer rooms do not show how a stair is numbered.
+const MIN_ROOMS_FOR_PATTERN: usize = 6;
+
+enum Numbering {
+    /// `501`, `5A`, `5楼东`, `1-501`, `10501`.
+    Plain(u16),
+    /// `1203`, which in some stairs is room 203 of stair 1.
+    FourDigits(u16),
+    /// `5-1`, which in some buildings is the first flat of stair 5.
+    Pair { first: u16, second: u16 },
+}
+
+fn read_numbering(room: &str) -> Option<Numbering> {
+    let room = fold(room);
+    // These are below the ground, or have a letter that may be anything.
+    if room.trim_start().starts_with(|first: char| first.is_ascii_lowercase() || "-负地".contains(first)) {
+        return None;
+    }
+    let pieces = pieces::split(&room);
+    let number = |piece: &Piece| piece.text.parse::<u16>().ok();
+    if let Some(floor) = pieces.iter().rfind(|piece| piece.role == Some(Role::Floor)) {
+        return number(floor).map(Numbering::Plain);
+    }
+    if let Some(room) = pieces.iter().rfind(|piece| piece.kind == Kind::Digits && piece.text.len() > 2) {
+        let floor = room.text.get(..room.text.len().saturating_sub(2))?;
+        return match (floor.len(), room.value().len()) {
+            (_, 4) => floor.parse().ok().map(Numbering::FourDigits),
+            (1 | 2, _) => floor.parse().ok().map(Numbering::Plain),
+            // The stair, two digits of the floor, and two of the door.
+            (3, 5) => floor.get(1..)?.parse().ok().map(Numbering::Plain),
+            _ => None,
+        };
+    }
+    match pieces.as_slice() {
+        [floor, door] if door.kind == Kind::Letters => number(floor).map(Numbering::Plain),
+        [first, second] => Some(Numbering::Pair { first: number(first)?, second: number(second)? }),
+        [_, floor, door] if door.kind != Kind::Word => number(floor).map(Numbering::Plain),
+        _ => None,
+    }
+}
+
+/// The floors of the rooms of one stair.
+fn read_stair(rooms: &[Option<Numbering>]) -> Vec<Option<u16>> {
+    let (mut hundreds, mut highest_first, mut highest_second) = (Vec::new(), 0, 0);
+    for numbering in rooms.iter().flatten() {
+        match *numbering {
+            Numbering::FourDigits(floor) => hundreds.push(floor),
+            Numbering::Pair { first, second } => {
+                (highest_first, highest_second) = (highest_first.max(first), highest_second.max(second));
+            }
+            Numbering::Plain(_) => {}
+        }
+    }
+    // No stair has the floors 21 to 26 and none below them.
+    let begins_with_stair = hundreds.len() == rooms.iter().flatten().count()
+        && hundreds.len() >= MIN_ROOMS_FOR_PATTERN
+        && hundreds.iter().all(|floor| floor.rem_euclid(10) > 0)
+        && hundreds.iter().min().is_some_and(|lowest| lowest.rem_euclid(10) == 1);
+    let has_floors_first = highest_second <= highest_first.max(USUAL_DOORS);
+    let to_floor = |numbering: &Numbering| match *numbering {
+        Numbering::FourDigits(floor) if begins_with_stair => Some(floor.rem_euclid(10)),
+        Numbering::Plain(floor) | Numbering::FourDigits(floor) => Some(floor),
+        Numbering::Pair { first, .. } => has_floors_first.then_some(first),
+    };
+    rooms.iter().map(|room| room.as_ref().and_then(to_floor).filter(|floor| (1..=MAX_FLOOR).contains(floor))).collect()
+}
+
+/// The floor of each of these flats that is above the ground and plainly numbered. The ground floor is 1.
+pub fn find_floors<'u>(units: impl IntoIterator<Item = &'u UnitAddress>) -> HashMap<UnitAddress, u16> {
+    let mut stairs: HashMap<(&str, &str), Vec<&UnitAddress>> = HashMap::new();
+    for unit in units {
+        stairs.entry((&unit.building, &unit.stair)).or_default().push(unit);
+    }
+    let mut floors = HashMap::new();
+    for units in stairs.into_values() {
+        let rooms: Vec<_> = units.iter().map(|unit| read_numbering(&unit.room)).collect();
+        floors.extend(units.into_iter().zip(read_stair(&rooms)).filter_map(|(unit, floor)| Some((unit.clone(), floor?))));
+    }
+    floors
+}

@@ -1,0 +1,54 @@
+//! Normalises full-width characters, spaces and invisible characters.
+
+use yepiao_election::text::is_hidden;
+
+use crate::pasted::standard_character;
+
+/// The text as a reader sees it: full-width ASCII made half-width, invisible characters removed, every run of spaces and line
+/// breaks one space, none at the ends.
+pub(crate) fn plain(text: &str) -> String {
+    // Most cells are empty, or a number.
+    if text.bytes().all(|byte| byte.is_ascii_graphic()) {
+        return text.to_owned();
+    }
+    let mut plain = String::with_capacity(text.len());
+    for character in text.chars().filter_map(narrow) {
+        if character != ' ' || !(plain.is_empty() || plain.ends_with(' ')) {
+            plain.push(character);
+        }
+    }
+    plain.truncate(plain.trim_end().len());
+    plain
+}
+
+/// [`plain`] without any space.
+pub(crate) fn tight(text: &str) -> String {
+    let plain = plain(text);
+    if plain.contains(' ') { plain.replace(' ', "") } else { plain }
+}
+
+/// Half-width and standard; a plain space for all spaces; nothing for what cannot be seen.
+pub(super) fn narrow(character: char) -> Option<char> {
+    match character {
+        '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(character).saturating_sub(0xfee0)),
+        '。' => Some('.'),
+        '〇' => Some('零'),
+        '−' | '–' | '—' | '―' | '‐' | '‑' => Some('-'),
+        _ if character.is_whitespace() || character == '\u{3000}' => Some(' '),
+        _ if is_hidden(character) => None,
+        _ => Some(standard_character(character)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_is_seen_remains() {
+        assert_eq!(plain("\u{feff} ３０２\u{3000}\n室 "), "302 室");
+        assert_eq!(tight("王\u{3000}小 明"), "王小明");
+        assert_eq!(plain("９９０１０４ｘ（\u{200b}）"), "990104x()");
+        assert_eq!(plain(" \u{3000}"), "");
+    }
+}

@@ -1,0 +1,142 @@
+//! A change that somebody typed into a term, and that may have to wait for a second party.
+
+use jiff::ToSpan as _;
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+
+use crate::term::ownership::Holding;
+use crate::term::{Event, Member, Term, day};
+
+/// The number of days for which a proposal can be confirmed.
+const PROPOSAL_DAYS: i64 = 30;
+
+/// The two sides that can change a term. Each checks the other.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Side {
+    /// A chair who is no caretaker.
+    Committee,
+    /// A supervisor, or a caretaker whom a supervisor brought in.
+    Street,
+}
+
+/// A term's dates and offices.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Settings {
+    #[serde(with = "day")]
+    pub starts_on: Date,
+    #[serde(with = "day")]
+    pub ends_on: Date,
+    /// The member id of the director. `deputies` holds member ids too.
+    pub director: Option<String>,
+    pub deputies: Vec<String>,
+}
+
+/// A member's corrected name and flat.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Details {
+    /// The member's id.
+    pub member: String,
+    pub name: String,
+    pub holding: Option<Holding>,
+    /// The account that gets the seat, if it is another than before.
+    pub account: Option<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Change {
+    /// A committee that replaces this one.
+    NewTerm(Box<Term>),
+    Settings(Settings),
+    Details(Details),
+    Event(Event),
+    /// The winner of a by-election that was held elsewhere, and the event that seats them.
+    NewMember(Box<Member>, Event),
+    /// Takes back the event with this id.
+    Undo(String),
+    /// Changes nothing. It lets a supervisor who comes later confirm what took effect without one.
+    InForce,
+}
+
+impl Change {
+    /// Whether both are about the same thing, so that the later one replaces the earlier.
+    fn has_subject_of(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::NewTerm(_), Self::NewTerm(_)) | (Self::Settings(_), Self::Settings(_)) | (Self::InForce, Self::InForce) => {
+                true
+            }
+            (Self::Details(one), Self::Details(other)) => one.member == other.member,
+            (Self::Event(one), Self::Event(other)) => one.member == other.member,
+            (Self::NewMember(one, _), Self::NewMember(other, _)) => one.name == other.name,
+            (Self::Undo(one), Self::Undo(other)) => one == other,
+            _ => false,
+        }
+    }
+}
+
+/// A change that waits for a second party.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Proposal {
+    pub id: String,
+    /// The account that typed it.
+    pub by: String,
+    #[serde(with = "day")]
+    pub on: Date,
+    pub waits_for: Side,
+    pub change: Change,
+}
+
+impl Proposal {
+    pub const fn is_in_force(&self) -> bool {
+        matches!(self.change, Change::InForce)
+    }
+
+    /// The last day on which it can be confirmed. `None` for what is in force already.
+    pub fn last_day(&self) -> Option<Date> {
+        (!self.is_in_force()).then(|| self.on.saturating_add(PROPOSAL_DAYS.days()))
+    }
+
+    fn is_open(&self, today: Date) -> bool {
+        self.last_day().is_none_or(|last_day| today <= last_day)
+    }
+}
+
+/// Who typed a term's dates last. They can correct them on that day, even if the term has ended by their mistake.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Typist {
+    pub account: String,
+    #[serde(with = "day")]
+    pub on: Date,
+    /// The latest end that a correction can set without a second party. `None` if the whole term needed none. A correction must
+    /// not achieve more than the entry could have.
+    #[serde(with = "day::optional")]
+    pub latest_end: Option<Date>,
+}
+
+impl Term {
+    /// The proposals that can still be confirmed, oldest first.
+    pub fn open_proposals(&self, today: Date) -> impl Iterator<Item = &Proposal> {
+        self.proposals.iter().filter(move |proposal| proposal.is_open(today))
+    }
+
+    /// Keeps a proposal in place of its author's earlier one about the same thing, and drops those that have lapsed. An author has
+    /// at most twice as many as there are seats, so that nobody can make the term grow without end.
+    pub fn propose(&mut self, proposal: Proposal) {
+        let is_replaced =
+            |old: &Proposal| old.change.has_subject_of(&proposal.change) && (old.by == proposal.by || old.is_in_force());
+        self.proposals.retain(|old| old.is_open(proposal.on) && !is_replaced(old));
+        let is_by_author = |old: &Proposal| old.by == proposal.by;
+        if self.proposals.iter().filter(|old| is_by_author(old)).count() >= usize::from(self.seats).saturating_mul(2)
+            && let Some(oldest) = self.proposals.iter().position(is_by_author)
+        {
+            self.proposals.remove(oldest);
+        }
+        self.proposals.push(proposal);
+    }
+
+    /// The record that lets this account correct the dates today.
+    pub fn find_typist(&self, account: &str, today: Date) -> Option<&Typist> {
+        self.typist.as_ref().filter(|typist| typist.account == account && typist.on == today)
+    }
+}

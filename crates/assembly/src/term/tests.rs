@@ -1,0 +1,134 @@
+use jiff::civil::date;
+use yepiao_election::roll::UnitAddress;
+
+use super::ownership::{Holder, OwnedUnit, Ownership, find_only_holding};
+use super::*;
+use crate::duties::{Duty, find_law};
+
+const START: Date = date(2027, 5, 31);
+
+/// Seven members `m0` to `m6`, and the alternates `m7` and `m8`.
+fn term() -> Term {
+    let mut term = Term::new(START, add_years(START, 5).unwrap(), 7, None);
+    let member = |number: u8| Member { id: format!("m{number}"), seated_on: (number < 7).then_some(START), ..Member::default() };
+    term.members = (0..9).map(member).collect();
+    term.set_offices(Some("m0"), &[]).unwrap();
+    term.handed_over_on = Some(START);
+    term
+}
+
+fn apply(term: &mut Term, kind: EventKind, member: &str, day: Date) -> Result<(), TermFault> {
+    term.apply(Event {
+        id: format!("{kind:?} {member}"),
+        kind,
+        member: member.into(),
+        day,
+        poll: None,
+        notice: None,
+        posted_on: None,
+    })
+}
+
+fn open_duties(term: &Term, today: Date) -> Vec<Duty> {
+    let duties = term.list_duties(find_law("jilin-changchun").unwrap(), today);
+    duties.into_iter().filter(|duty| duty.event.is_none()).map(|duty| duty.duty).collect()
+}
+
+#[test]
+fn months_end_on_the_same_day_or_the_last() {
+    let (term, law) = (term(), find_law("jilin-changchun").unwrap());
+    assert_eq!(term.ends_on, date(2032, 5, 31));
+    assert!(!term.is_renewal_due(law, date(2032, 2, 28)) && term.is_renewal_due(law, date(2032, 2, 29)));
+    assert!(!term.has_ended(date(2032, 5, 31)) && term.has_ended(date(2032, 6, 1)));
+    assert_eq!(add_years(date(2028, 2, 29), 5), Some(date(2033, 2, 28)));
+    assert_eq!(add_years(date(9999, 1, 1), 1), None);
+}
+
+#[test]
+fn three_of_seven_are_too_few_and_four_are_not() {
+    let (mut term, day) = (term(), date(2028, 1, 10));
+    assert_eq!(open_duties(&term, day), [Duty::BeginRenewal]);
+    for member in ["m4", "m5", "m6"] {
+        apply(&mut term, EventKind::Resigned, member, day).unwrap();
+    }
+    assert_eq!(open_duties(&term, day), [Duty::FillSeat, Duty::BeginRenewal]);
+    apply(&mut term, EventKind::Incapacity, "m0", day).unwrap();
+    assert_eq!(open_duties(&term, day), [Duty::FirstMeeting, Duty::ElectAnew, Duty::BeginRenewal]);
+    assert_eq!(open_duties(&term, date(2032, 6, 1)), [Duty::BeginRenewal]);
+}
+
+#[test]
+fn alternates_step_in_by_rank_and_only_into_an_empty_seat() {
+    let (mut term, day) = (term(), date(2028, 1, 10));
+    assert_eq!(apply(&mut term, EventKind::SteppedIn, "m7", day), Err(TermFault::NoVacancy));
+    assert_eq!(apply(&mut term, EventKind::Recalled, "m7", day), Err(TermFault::NotSitting));
+    assert_eq!(apply(&mut term, EventKind::SoldFlat, "m1", date(2027, 5, 30)), Err(TermFault::Day));
+    apply(&mut term, EventKind::SoldFlat, "m1", day).unwrap();
+    assert_eq!(apply(&mut term, EventKind::Resigned, "m1", day), Err(TermFault::NotSitting));
+    assert_eq!(apply(&mut term, EventKind::SteppedIn, "m8", day), Err(TermFault::NotNext));
+    assert_eq!(apply(&mut term, EventKind::SteppedIn, "m7", date(2028, 1, 9)), Err(TermFault::Day));
+    apply(&mut term, EventKind::SteppedIn, "m7", date(2028, 1, 12)).unwrap();
+    assert_eq!([9, 10, 12].map(|day| term.sitting_on(date(2028, 1, day)).len()), [7, 6, 7]);
+
+    assert_eq!(term.withdraw("SoldFlat m1").err(), Some(TermFault::NoVacancy));
+    term.withdraw("SteppedIn m7").unwrap();
+    assert_eq!(term.next_alternate().unwrap().id, "m7");
+    term.withdraw("SoldFlat m1").unwrap();
+    assert_eq!((term.sitting().count(), term.events.len()), (7, 0));
+}
+
+#[test]
+fn a_tied_seat_is_no_vacancy() {
+    let mut term = term();
+    term.members.remove(6);
+    term.tied_seats = Some(TiedSeats { poll: "p".into(), count: 1 });
+    assert!(term.next_alternate().is_none());
+}
+
+/// A flat whose holders are written `name` or `name/identity`.
+fn flat(room: &str, holders: &[&str]) -> OwnedUnit {
+    let to_holder = |text: &&str| {
+        let mut parts = text.split('/').map(str::to_owned);
+        Holder { name: parts.next().unwrap(), identity: parts.next() }
+    };
+    let address = UnitAddress { building: "1".into(), stair: String::new(), room: room.into() };
+    OwnedUnit { address, is_flat: true, holders: holders.iter().map(to_holder).collect() }
+}
+
+#[test]
+fn only_a_change_that_cannot_be_a_correction_is_a_sale() {
+    type Holders = &'static [&'static str];
+    let cases: [(Holders, Holders, Holders, &str); 14] = [
+        (&["王小明/a"], &["王晓明/a"], &[], "kept"),
+        (&["王小明/a"], &["王小明/b"], &[], "kept"),
+        (&["王小明/a"], &["李四/b"], &["王小明/a"], "kept"),
+        (&["王小明/a"], &["王晓明"], &[], "unclear"),
+        (&["王小明"], &["汪小明/b"], &[], "unclear"),
+        (&["陳國華"], &["陈国华"], &[], "unclear"),
+        (&["CHEN"], &["陈国华"], &[], "unclear"),
+        (&["王小明"], &["李四"], &["王小明"], "unclear"),
+        (&["王小明/a"], &[], &[], "unclear"),
+        (&["王小明"], &["李四"], &[], "sold"),
+        (&["王小明/a"], &["王小军/b"], &[], "sold"),
+        (&["王小明/a"], &["李四/b"], &["王小明/c"], "sold"),
+        (&["王小明", "王芳"], &["王芳"], &[], "sold"),
+        (&["王小明", "王芳"], &["王芳", "王晓明"], &[], "unclear"),
+    ];
+    for (before, after, elsewhere, expected) in cases {
+        let old = flat("101", before);
+        let holding = old.find_holding(&old.holders[0].name).unwrap();
+        let own = (!after.is_empty()).then(|| flat("101", after));
+        let verdict = match holding.compare(own.as_ref(), &[flat("202", elsewhere)]) {
+            Ownership::Kept(_) => "kept",
+            Ownership::Unclear => "unclear",
+            Ownership::Sold => "sold",
+        };
+        assert_eq!(verdict, expected, "{before:?} became {after:?} and {elsewhere:?}");
+    }
+}
+
+#[test]
+fn a_name_finds_a_flat_unless_it_has_a_namesake() {
+    assert!(find_only_holding(&[flat("101", &["张三/a"]), flat("102", &["张三/a"])], "张三").is_some());
+    assert!(find_only_holding(&[flat("101", &["张三"]), flat("102", &["张三"])], "张三").is_none());
+}

@@ -1,0 +1,108 @@
+//! The operations on many public points that take most of a ballot's check, so that a processor's vector instructions can do them.
+//!
+//! [`Library`] says what each one means, in terms of [`group`](super::group), and runs everywhere. [`find_vectors`] gives the same
+//! results sooner.
+
+use super::elgamal::Ciphertext;
+use super::group::{Encoding, NotAPoint, Point, PublicBase, Scalar};
+use super::proof::{self, Proof};
+
+/// A way to compute on public points, in variable time.
+pub trait Arithmetic: Copy + Sync {
+    /// A point of the prime-order subgroup.
+    type Point: Copy;
+
+    /// [`Encoding::decode_times_eight`] of each. The error is the index of the first that is not on the curve.
+    fn decode_times_eight(self, eighths: &[Encoding]) -> Result<Vec<Self::Point>, usize>;
+
+    /// Converts `point` to the library's type. `eighth` is the encoding that it was decoded from.
+    fn export(self, point: &Self::Point, eighth: &Encoding) -> Result<Point, NotAPoint>;
+
+    fn sum(self, points: &[Self::Point]) -> Self::Point;
+
+    /// The canonical encodings.
+    fn encode_all(self, points: &[Self::Point]) -> Vec<Encoding>;
+
+    /// `Σ scalar · point`.
+    fn weighted_sum(self, terms: &[(Scalar, &Self::Point)]) -> Self::Point;
+
+    /// The encodings of what [`recompute`] gives.
+    fn encode_commitments(self, y: &PublicBase, branches: &[Branch<'_>]) -> Vec<Encoding>;
+}
+
+/// A branch of a proof, which says that `ciphertext` encrypts `value`. Branches that borrow the same ciphertext share work.
+pub struct Branch<'b> {
+    pub ciphertext: &'b Ciphertext,
+    pub value: u64,
+    pub proof: &'b Proof,
+}
+
+/// The commitments of all branches: A_0, B_0, A_1, B_1, …
+pub fn recompute(y: &PublicBase, branches: &[Branch<'_>]) -> Vec<Point> {
+    let mut commitments = Vec::with_capacity(branches.len().saturating_mul(2));
+    // value·G of the branch before: values rise by one within a claim, so the next is one addition away.
+    let (mut before, mut shift) = (0_u64, Point::identity());
+    for &Branch { ciphertext, value, proof } in branches {
+        if value == 0 {
+            shift = Point::identity();
+        } else if value == before.wrapping_add(1) {
+            shift = shift + Point::generator();
+        } else if value != before {
+            shift = Point::generator().times_public(&Scalar::from(value));
+        }
+        before = value;
+        commitments.extend(proof::commitments(y, &Ciphertext { alpha: ciphertext.alpha, beta: ciphertext.beta - shift }, proof));
+    }
+    commitments
+}
+
+/// The arithmetic of the curve's library.
+#[derive(Clone, Copy)]
+pub struct Library;
+
+impl Arithmetic for Library {
+    type Point = Point;
+
+    fn decode_times_eight(self, eighths: &[Encoding]) -> Result<Vec<Point>, usize> {
+        eighths.iter().enumerate().map(|(index, eighth)| eighth.decode_times_eight().map_err(|_| index)).collect()
+    }
+
+    fn export(self, point: &Point, _: &Encoding) -> Result<Point, NotAPoint> {
+        Ok(*point)
+    }
+
+    fn sum(self, points: &[Point]) -> Point {
+        points.iter().copied().sum()
+    }
+
+    fn encode_all(self, points: &[Point]) -> Vec<Encoding> {
+        Encoding::of_all(points)
+    }
+
+    fn weighted_sum(self, terms: &[(Scalar, &Point)]) -> Point {
+        let (scalars, points): (Vec<Scalar>, Vec<&Point>) = terms.iter().copied().unzip();
+        Point::weighted_sum(&scalars, &points)
+    }
+
+    fn encode_commitments(self, y: &PublicBase, branches: &[Branch<'_>]) -> Vec<Encoding> {
+        Encoding::of_all(&recompute(y, branches))
+    }
+}
+
+/// The arithmetic on vectors, if this processor has it and it is faster than [`Library`].
+///
+/// It is slower in a debug build, which optimises the library but not our own code; a fuzzer optimises both. A build that names one of
+/// the library's other backends gets `None` too: that is how to audit with the library alone.
+pub fn find_vectors() -> Option<impl Arithmetic> {
+    let is_optimised = cfg!(any(not(debug_assertions), fuzzing));
+    let is_declined = cfg!(any(curve25519_dalek_backend = "simd", curve25519_dalek_backend = "serial"));
+    detect_vectors().filter(|_| is_optimised && !is_declined)
+}
+
+/// The arithmetic on vectors, if this processor has it.
+pub fn detect_vectors() -> Option<impl Arithmetic> {
+    #[cfg(target_arch = "x86_64")]
+    return super::avx512::Vectors::detect();
+    #[cfg(not(target_arch = "x86_64"))]
+    None::<Library>
+}

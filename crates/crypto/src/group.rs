@@ -1,0 +1,669 @@
+//! The group: the prime-order subgroup of edwards25519, its points, its scalars and their texts.
+//!
+//! This is the only file that uses curve25519-dalek. That library accepts points of other orders, and several encodings of one
+//! point. [`Encoding::decode`] returns only points of the subgroup, from their canonical encoding.
+//!
+//! Texts (Belenios 3.x, group "Ed25519"): a point is 64 lower-case hexadecimal digits, the RFC 8032 string with its bytes
+//! reversed; a scalar is its decimal number.
+
+use std::borrow::Borrow;
+use std::collections::HashMap;
+use std::fmt;
+use std::iter::Sum;
+use std::ops::{Add, Mul, Neg, Sub};
+use std::str::FromStr;
+
+use curve25519_dalek::constants::ED25519_BASEPOINT_POINT;
+use curve25519_dalek::edwards::{CompressedEdwardsY, EdwardsBasepointTable, EdwardsPoint, VartimeEdwardsPrecomputation};
+use curve25519_dalek::scalar::Scalar as DalekScalar;
+use curve25519_dalek::traits::{BasepointTable, Identity, IsIdentity, VartimeMultiscalarMul, VartimePrecomputedMultiscalarMul};
+use rand_core::CryptoRng;
+use rayon::prelude::*;
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+use subtle::{Choice, ConditionallySelectable};
+use zeroize::{Zeroize, Zeroizing};
+
+use super::{decimal, hash};
+
+/// An integer modulo q = 2^252 + 27742317777372353535851937790883648493.
+///
+/// Its text is decimal without leading zeros. `Debug` shows nothing, because some scalars are secrets; wrap those in
+/// `zeroize::Zeroizing`. Comparison takes constant time.
+#[derive(Clone, Copy, PartialEq, Eq, Default, Zeroize)]
+pub struct Scalar(DalekScalar);
+
+/// The text is not a decimal number below q without sign, leading zeros or other decoration.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("not a decimal number below the group order")]
+pub struct NotAScalar;
+
+impl Scalar {
+    /// 0.
+    pub const ZERO: Self = Self(DalekScalar::ZERO);
+    /// 1.
+    pub const ONE: Self = Self(DalekScalar::ONE);
+
+    /// The 32 bytes as a big-endian integer, reduced mod q: the `Hq` of every challenge.
+    pub fn from_digest(digest: hash::Digest) -> Self {
+        let mut little_endian = digest.0;
+        little_endian.reverse();
+        Self(DalekScalar::from_bytes_mod_order(little_endian))
+    }
+
+    /// The 64 bytes as a big-endian integer, reduced mod q: uniform up to a bias of 2^-259.
+    ///
+    /// They may be a secret, so they are reversed and read in place and no copy stays behind.
+    pub fn from_wide_bytes(big_endian: &mut [u8; 64]) -> Self {
+        big_endian.reverse();
+        Self(DalekScalar::from_bytes_mod_order_wide(big_endian))
+    }
+
+    /// A uniform scalar.
+    pub fn random<R: CryptoRng + ?Sized>(rng: &mut R) -> Self {
+        let mut bytes = Zeroizing::new([0; 64]);
+        rng.fill_bytes(bytes.as_mut_slice());
+        Self::from_wide_bytes(&mut bytes)
+    }
+
+    /// A uniform scalar below 2^128: a weight for a batch of equations. Half the length is half the work, and a false
+    /// equation still survives with probability 2^-128 only.
+    pub fn random_128<R: CryptoRng + ?Sized>(rng: &mut R) -> Self {
+        let mut low = [0; 16];
+        rng.fill_bytes(&mut low);
+        Self(DalekScalar::from(u128::from_le_bytes(low)))
+    }
+
+    /// The multiplicative inverse, or `None` for 0.
+    pub fn invert(self) -> Option<Self> {
+        (self != Self::ZERO).then(|| Self(self.0.invert()))
+    }
+
+    /// The number, little-endian. It is below 2^253.
+    #[cfg(target_arch = "x86_64")]
+    pub(super) const fn as_bytes(&self) -> &[u8; 32] {
+        self.0.as_bytes()
+    }
+
+    /// `yes` where the choice is set, else `no`, in constant time.
+    #[doc(hidden)]
+    pub fn select(no: Self, yes: Self, choice: Choice) -> Self {
+        Self(DalekScalar::conditional_select(&no.0, &yes.0, choice))
+    }
+}
+
+impl From<u64> for Scalar {
+    fn from(number: u64) -> Self {
+        Self(DalekScalar::from(number))
+    }
+}
+
+impl fmt::Display for Scalar {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(decimal::Text::of(self.0.as_bytes()).as_str())
+    }
+}
+
+impl fmt::Debug for Scalar {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Scalar(…)")
+    }
+}
+
+impl FromStr for Scalar {
+    type Err = NotAScalar;
+
+    fn from_str(text: &str) -> Result<Self, NotAScalar> {
+        let bytes = decimal::parse(text).ok_or(NotAScalar)?;
+        Option::from(DalekScalar::from_canonical_bytes(bytes)).map(Self).ok_or(NotAScalar)
+    }
+}
+
+impl Serialize for Scalar {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(decimal::Text::of(self.0.as_bytes()).as_str())
+    }
+}
+
+impl<'de> Deserialize<'de> for Scalar {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        text(deserializer)
+    }
+}
+
+impl Add for Scalar {
+    type Output = Self;
+    fn add(self, other: Self) -> Self {
+        Self(self.0 + other.0)
+    }
+}
+
+impl Sub for Scalar {
+    type Output = Self;
+    fn sub(self, other: Self) -> Self {
+        Self(self.0 - other.0)
+    }
+}
+
+impl Mul for Scalar {
+    type Output = Self;
+    fn mul(self, other: Self) -> Self {
+        Self(self.0 * other.0)
+    }
+}
+
+impl Neg for Scalar {
+    type Output = Self;
+    fn neg(self) -> Self {
+        Self(-self.0)
+    }
+}
+
+impl Sum for Scalar {
+    fn sum<I: Iterator<Item = Self>>(scalars: I) -> Self {
+        scalars.fold(Self::ZERO, Add::add)
+    }
+}
+
+/// A point of the prime-order subgroup (the identity included).
+#[derive(Clone, Copy, PartialEq, Eq, Zeroize)]
+pub struct Point(EdwardsPoint);
+
+impl Point {
+    /// The generator G: the base point of RFC 8032.
+    pub const fn generator() -> Self {
+        Self(ED25519_BASEPOINT_POINT)
+    }
+
+    /// The neutral element.
+    pub fn identity() -> Self {
+        Self(EdwardsPoint::identity())
+    }
+
+    /// Whether this is the neutral element.
+    pub fn is_identity(&self) -> bool {
+        self.0.is_identity()
+    }
+
+    /// `secret · G` in constant time.
+    pub fn generator_times(secret: &Scalar) -> Self {
+        Self(EdwardsPoint::mul_base(&secret.0))
+    }
+
+    /// `secret · self` in constant time.
+    pub fn times(&self, secret: &Scalar) -> Self {
+        Self(self.0 * secret.0)
+    }
+
+    /// `scalar · self` in variable time: for public values only.
+    pub fn times_public(&self, scalar: &Scalar) -> Self {
+        Self(EdwardsPoint::vartime_double_scalar_mul_basepoint(&scalar.0, &self.0, &DalekScalar::ZERO))
+    }
+
+    /// `g·G + s·self` in variable time: for public values only.
+    pub fn times_plus_generator_times(&self, s: &Scalar, g: &Scalar) -> Self {
+        Self(EdwardsPoint::vartime_double_scalar_mul_basepoint(&s.0, &self.0, &g.0))
+    }
+
+    /// `Σ scalars[i] · points[i]` in variable time; the shorter of the two decides the length.
+    pub fn weighted_sum<P: Borrow<Self>>(scalars: &[Scalar], points: &[P]) -> Self {
+        let both = || scalars.iter().zip(points);
+        Self(EdwardsPoint::vartime_multiscalar_mul(both().map(|(s, _)| s.0), both().map(|(_, p)| p.borrow().0)))
+    }
+
+    /// The canonical encoding. Several points are cheaper together: [`Encoding::of_all`].
+    pub fn encode(&self) -> Encoding {
+        Encoding(self.0.compress().to_bytes())
+    }
+}
+
+impl fmt::Debug for Point {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Point({})", self.encode())
+    }
+}
+
+impl Add for Point {
+    type Output = Self;
+    fn add(self, other: Self) -> Self {
+        Self(self.0 + other.0)
+    }
+}
+
+impl Sub for Point {
+    type Output = Self;
+    fn sub(self, other: Self) -> Self {
+        Self(self.0 - other.0)
+    }
+}
+
+impl Neg for Point {
+    type Output = Self;
+    fn neg(self) -> Self {
+        Self(-self.0)
+    }
+}
+
+impl Sum for Point {
+    fn sum<I: Iterator<Item = Self>>(points: I) -> Self {
+        points.fold(Self::identity(), Add::add)
+    }
+}
+
+/// A base point that many public equations share, with a table for it. Variable time.
+pub struct PublicBase {
+    point: Point,
+    table: VartimeEdwardsPrecomputation,
+}
+
+impl PublicBase {
+    /// Prepares the table.
+    pub fn new(point: Point) -> Self {
+        Self { point, table: VartimeEdwardsPrecomputation::new([point.0]) }
+    }
+
+    /// The base point itself.
+    pub const fn point(&self) -> Point {
+        self.point
+    }
+
+    /// `b·base + s·point`.
+    pub fn times_plus(&self, b: &Scalar, s: &Scalar, point: &Point) -> Point {
+        Point(self.table.vartime_mixed_multiscalar_mul([b.0], [s.0], [point.0]))
+    }
+}
+
+/// A base point that is multiplied by many secrets, with a table for it. Constant time.
+pub struct SecretBase(Box<EdwardsBasepointTable>);
+
+impl SecretBase {
+    /// Prepares the table.
+    pub fn new(point: &Point) -> Self {
+        Self(Box::new(EdwardsBasepointTable::create(&point.0)))
+    }
+
+    /// `secret · base`.
+    pub fn times(&self, secret: &Scalar) -> Point {
+        Point(self.0.mul_base(&secret.0))
+    }
+}
+
+/// The 32 bytes of a point by RFC 8032, not yet checked to be one.
+///
+/// Its text is the bytes reversed, in 64 lower-case hexadecimal digits.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Zeroize)]
+pub struct Encoding([u8; 32]);
+
+/// Why 32 bytes are not a point of the group.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+pub enum NotAPoint {
+    /// No point of the curve has this y coordinate.
+    #[error("not on the curve")]
+    NotOnCurve,
+    /// A second encoding of a point: y is not below 2^255 − 19, or x is 0 with the sign bit set.
+    #[error("not the canonical encoding of a point")]
+    NotCanonical,
+    /// The point has a component of order 2, 4 or 8.
+    #[error("not in the subgroup of prime order")]
+    NotPrimeOrder,
+}
+
+/// The text is not 64 lower-case hexadecimal digits.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("not a point in 64 lower-case hexadecimal digits")]
+pub struct NotAnEncoding;
+
+impl Encoding {
+    /// The canonical encoding of the neutral element: y is 1.
+    #[doc(hidden)]
+    pub const IDENTITY: Self = {
+        let mut bytes = [0; 32];
+        bytes[0] = 1;
+        Self(bytes)
+    };
+
+    /// The 32 bytes as RFC 8032 orders them.
+    pub const fn from_bytes(bytes: [u8; 32]) -> Self {
+        Self(bytes)
+    }
+
+    /// The 32 bytes as RFC 8032 orders them.
+    pub const fn as_bytes(&self) -> &[u8; 32] {
+        &self.0
+    }
+
+    /// The canonical encodings of many points, with one field inversion for all of them.
+    pub fn of_all<P: Borrow<Point>>(points: &[P]) -> Vec<Self> {
+        let inner: Vec<_> = points.iter().map(|p| p.borrow().0).collect();
+        EdwardsPoint::compress_batch_alloc(&inner).into_iter().map(|c| Self(c.to_bytes())).collect()
+    }
+
+    /// The point of the prime-order subgroup with this canonical encoding.
+    pub fn decode(&self) -> Result<Point, NotAPoint> {
+        self.decompress().and_then(check_order)
+    }
+
+    /// What [`decode`](Self::decode) gives for each, on all processors. The order of many points is checked together; if that
+    /// fails, each is checked by itself.
+    fn decode_all(encodings: &[Self]) -> Vec<Result<Point, NotAPoint>> {
+        let on_curve: Vec<_> = encodings.par_iter().map(Self::decompress).collect();
+        let points: Vec<&EdwardsPoint> = on_curve.iter().flatten().collect();
+        if points.len() >= LEAST_BATCH && have_prime_order(&points, digest_all(encodings)) {
+            return on_curve.into_iter().map(|point| point.map(Point)).collect();
+        }
+        on_curve.into_par_iter().map(|point| point.and_then(check_order)).collect()
+    }
+
+    /// The point of the whole curve with this canonical encoding.
+    fn decompress(&self) -> Result<EdwardsPoint, NotAPoint> {
+        if !self.is_canonical() {
+            return Err(NotAPoint::NotCanonical);
+        }
+        CompressedEdwardsY(self.0).decompress().ok_or(NotAPoint::NotOnCurve)
+    }
+
+    /// `8·P` for the point P of the whole curve that these bytes encode, canonical or not. The result is always in the
+    /// subgroup. Used for hints.
+    pub fn decode_times_eight(&self) -> Result<Point, NotAPoint> {
+        let point = CompressedEdwardsY(self.0).decompress().ok_or(NotAPoint::NotOnCurve)?;
+        Ok(Point(point.mul_by_cofactor()))
+    }
+
+    /// Whether this is the canonical encoding: y is below p = 2^255 − 19, and x = 0 (y = 1 or y = p − 1) has no sign. Encoding
+    /// the point again and comparing would give the same answer for the price of a field inversion.
+    fn is_canonical(&self) -> bool {
+        let [lowest, middle @ .., highest] = &self.0;
+        let sign = highest & 0x80 != 0;
+        let top = highest & 0x7f == 0x7f && middle.iter().all(|byte| *byte == 0xff);
+        let bottom = highest & 0x7f == 0 && middle.iter().all(|byte| *byte == 0);
+        let y_not_below_p = top && *lowest >= 0xed;
+        let x_is_zero = (bottom && *lowest == 1) || (top && *lowest == 0xec);
+        !(y_not_below_p || x_is_zero && sign)
+    }
+
+    /// The text: 64 lower-case hexadecimal digits.
+    #[doc(hidden)]
+    pub fn hex(&self) -> [u8; 64] {
+        let mut reversed = self.0;
+        reversed.reverse();
+        hash::write_hex_32(&reversed)
+    }
+}
+
+impl fmt::Display for Encoding {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(std::str::from_utf8(&self.hex()).map_err(|_| fmt::Error)?)
+    }
+}
+
+impl fmt::Debug for Encoding {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{self}")
+    }
+}
+
+impl FromStr for Encoding {
+    type Err = NotAnEncoding;
+
+    fn from_str(text: &str) -> Result<Self, NotAnEncoding> {
+        let mut bytes = hash::lower_hex_32(text).ok_or(NotAnEncoding)?;
+        bytes.reverse();
+        Ok(Self(bytes))
+    }
+}
+
+impl Serialize for Encoding {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(std::str::from_utf8(&self.hex()).map_err(serde::ser::Error::custom)?)
+    }
+}
+
+impl<'de> Deserialize<'de> for Encoding {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        text(deserializer)
+    }
+}
+
+/// Many encodings, decoded together. They are looked up by their bytes, so that no caller can take one point for another.
+#[doc(hidden)]
+pub struct DecodedPoints {
+    places: HashMap<Encoding, usize>,
+    points: Vec<Result<Point, NotAPoint>>,
+}
+
+impl DecodedPoints {
+    pub fn new(encodings: Vec<Encoding>) -> Self {
+        let (points, places) = rayon::join(|| Encoding::decode_all(&encodings), || encodings.iter().copied().zip(0..).collect());
+        Self { places, points }
+    }
+
+    /// What [`Encoding::decode`] gives, also for an encoding that is not one of them.
+    pub fn get(&self, encoding: &Encoding) -> Result<Point, NotAPoint> {
+        self.places.get(encoding).and_then(|place| self.points.get(*place)).copied().unwrap_or_else(|| encoding.decode())
+    }
+}
+
+/// A point of the curve as one of the subgroup, if it is one.
+fn check_order(point: EdwardsPoint) -> Result<Point, NotAPoint> {
+    // q·P = 0, asked as (q − 1)·P = −P because q itself is 0 as a scalar. (q − 1) has few non-zero digits and this way takes
+    // variable time: a quarter less than dalek's `is_torsion_free`.
+    let minus_point = EdwardsPoint::vartime_double_scalar_mul_basepoint(&-DalekScalar::ONE, &point, &DalekScalar::ZERO);
+    if minus_point == -point { Ok(Point(point)) } else { Err(NotAPoint::NotPrimeOrder) }
+}
+
+/// Fewer points are checked singly: a batch costs 128 single checks, and its additions.
+const LEAST_BATCH: usize = 256;
+/// Rounds of a batch, with eight subsets each.
+const ROUNDS: u8 = 16;
+
+/// Whether all points are in the subgroup, judged by the sums of 128 random subsets. `seed` must be a digest of all of them.
+///
+/// The curve is the product of the subgroup and a group of order 8, so each point is P_i + T_i, and a sum is in the subgroup
+/// exactly if its T_i add up to 0. Points of the subgroup therefore always pass. Let T_k ≠ 0, and fix which of the other points
+/// a subset has. Its sums with and without point k differ by T_k, so at most one of them passes: probability 1/2 at most,
+/// whatever the other T_i are, and 2^-128 for 128 independent subsets. One sum with long random weights would not do: a part of
+/// order 2 vanishes under every even weight.
+///
+/// The subsets come from SHA-256 of the points, as the challenges of all proofs do. An audit thus says the same each time, and a
+/// forger who changes a point draws all subsets anew: each attempt succeeds with probability 2^-128.
+fn have_prime_order(points: &[&EdwardsPoint], seed: hash::Digest) -> bool {
+    (0..ROUNDS)
+        .into_par_iter()
+        .all(|round| sum_subsets(points, draw_bytes(seed, round)).into_iter().all(|sum| check_order(sum).is_ok()))
+}
+
+/// The seed of a batch.
+fn digest_all(encodings: &[Encoding]) -> hash::Digest {
+    let mut hasher = hash::Hasher::default();
+    hasher.update(b"yepiao/subgroup/v1|");
+    encodings.iter().for_each(|encoding| hasher.update(&encoding.0));
+    hasher.finish()
+}
+
+/// The random bytes of a round, without end.
+fn draw_bytes(seed: hash::Digest, round: u8) -> impl Iterator<Item = u8> {
+    (0_u64..).flat_map(move |block| hash::Digest::of_parts(&[&seed.0, &[round], &block.to_le_bytes()]).0)
+}
+
+/// For each bit of a byte, highest first, the sum of the points whose byte has it set: eight sums for one addition a point.
+fn sum_subsets(points: &[&EdwardsPoint], bytes: impl Iterator<Item = u8>) -> [EdwardsPoint; 8] {
+    let mut buckets = vec![EdwardsPoint::identity(); 256];
+    for (point, byte) in points.iter().zip(bytes) {
+        if let Some(bucket) = buckets.get_mut(usize::from(byte)) {
+            *bucket += *point;
+        }
+    }
+    std::array::from_fn(|_| {
+        // The upper half has the highest bit. Added to the lower half, it leaves the buckets of the other bits.
+        let upper = buckets.split_off(buckets.len() / 2);
+        buckets.iter_mut().zip(&upper).for_each(|(lower, upper)| *lower += upper);
+        upper.iter().sum()
+    })
+}
+
+/// Reads a value from its text.
+fn text<'de, D: Deserializer<'de>, T: FromStr<Err: fmt::Display>>(deserializer: D) -> Result<T, D::Error> {
+    struct Text<T>(std::marker::PhantomData<T>);
+    impl<T: FromStr<Err: fmt::Display>> de::Visitor<'_> for Text<T> {
+        type Value = T;
+        fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+            f.write_str("a text")
+        }
+        fn visit_str<E: de::Error>(self, text: &str) -> Result<T, E> {
+            text.parse().map_err(E::custom)
+        }
+    }
+    deserializer.deserialize_str(Text(std::marker::PhantomData))
+}
+
+#[cfg(test)]
+mod tests {
+    use curve25519_dalek::constants::EIGHT_TORSION;
+    use proptest::prelude::*;
+
+    use super::*;
+
+    fn scalar(mut bytes: [u8; 64]) -> Scalar {
+        Scalar::from_wide_bytes(&mut bytes)
+    }
+
+    #[test]
+    fn points_outside_the_subgroup_are_refused() {
+        let inside = Point::generator_times(&Scalar::from(7));
+        for torsion in EIGHT_TORSION.into_iter().skip(1) {
+            assert_eq!(Point(torsion).encode().decode(), Err(NotAPoint::NotPrimeOrder));
+            assert_eq!(Point(inside.0 + torsion).encode().decode(), Err(NotAPoint::NotPrimeOrder));
+            assert_eq!(Point(inside.0 + torsion).encode().decode_times_eight(), Ok(Point(inside.0.mul_by_cofactor())));
+        }
+        assert_eq!(Point::identity().encode().decode(), Ok(Point::identity()));
+    }
+
+    /// All encodings with y ≥ p, and those of x = 0 with a sign: every second spelling there is.
+    #[test]
+    fn second_spellings_are_refused() {
+        for low in 0..=255_u8 {
+            for (rest, high) in [(0xff, 0x7f), (0xff, 0xff), (0, 0), (0, 0x80)] {
+                let mut bytes = [rest; 32];
+                (bytes[0], bytes[31]) = (low, high);
+                let encoding = Encoding(bytes);
+                let Some(point) = CompressedEdwardsY(bytes).decompress() else { continue };
+                assert_eq!(encoding.is_canonical(), point.compress().to_bytes() == bytes, "{encoding}");
+                if !encoding.is_canonical() {
+                    assert_eq!(encoding.decode(), Err(NotAPoint::NotCanonical));
+                }
+            }
+        }
+    }
+
+    /// Enough points of the subgroup for a batch.
+    fn batch(first: u64) -> Vec<Point> {
+        let first = Point::generator_times(&Scalar::from(first));
+        std::iter::successors(Some(first), |point| Some(*point + Point::generator())).take(LEAST_BATCH + 9).collect()
+    }
+
+    /// Adds to the points at these places these multiples of a point of order 8, and expects exactly them to be refused.
+    fn expect_culprits(first: u64, parts: &[(usize, usize)]) {
+        let mut points = batch(first);
+        let mut expected: Vec<_> = points.iter().copied().map(Ok).collect();
+        for &(place, part) in parts {
+            points[place].0 += EIGHT_TORSION[part];
+            expected[place] = Err(NotAPoint::NotPrimeOrder);
+        }
+        assert_eq!(Encoding::decode_all(&Encoding::of_all(&points)), expected, "{parts:?}");
+    }
+
+    #[test]
+    fn a_batch_refuses_each_small_part_alone_and_beside_its_negative() {
+        for part in 1..8 {
+            expect_culprits(0, &[(0, part)]);
+            expect_culprits(1, &[(LEAST_BATCH + 8, part)]);
+            expect_culprits(1, &[(3, part), (4, 8 - part)]);
+            expect_culprits(1, &(0..LEAST_BATCH).map(|place| (place, part)).collect::<Vec<_>>());
+        }
+    }
+
+    #[test]
+    fn a_batch_passes_and_keeps_other_faults_in_their_places() {
+        let points = batch(0);
+        let mut encodings = Encoding::of_all(&points);
+        assert!(have_prime_order(&points.iter().map(|point| &point.0).collect::<Vec<_>>(), digest_all(&encodings)));
+        encodings[5] = Encoding([0xff; 32]);
+        encodings[77] = format!("{:064x}", 2).parse().unwrap();
+        let decoded = Encoding::decode_all(&encodings);
+        assert_eq!((decoded[5], decoded[77]), (Err(NotAPoint::NotCanonical), Err(NotAPoint::NotOnCurve)));
+        assert_eq!(decoded, encodings.iter().map(Encoding::decode).collect::<Vec<_>>());
+    }
+
+    /// Verdicts cannot show this: with far fewer subsets a false point would still hardly ever pass a test.
+    #[test]
+    fn there_are_128_subsets_and_all_change_with_any_point() {
+        let mut encodings = Encoding::of_all(&batch(1));
+        let mut halves = std::collections::BTreeSet::new();
+        for place in [0, 100, LEAST_BATCH + 8] {
+            encodings[place].0[31] ^= 0x80;
+            for round in 0..ROUNDS {
+                let bytes: Vec<u8> = draw_bytes(digest_all(&encodings), round).take(128).collect();
+                for half in bytes.chunks(64) {
+                    halves.extend((0..8).map(|bit| half.iter().map(|byte| byte >> bit & 1).collect::<Vec<_>>()));
+                }
+            }
+        }
+        assert_eq!(halves.len(), 3 * 2 * 128);
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig::with_cases(24))]
+
+        #[test]
+        fn a_batch_names_all_culprits_also_if_their_parts_cancel(
+            first: u64,
+            parts in prop::collection::btree_map(0..LEAST_BATCH, 1..8_usize, 1..9),
+        ) {
+            let mut parts: Vec<_> = parts.into_iter().collect();
+            expect_culprits(first, &parts);
+            let rest = parts.iter().map(|(_, part)| part).sum::<usize>() % 8;
+            if rest != 0 {
+                parts.push((LEAST_BATCH, 8 - rest));
+                expect_culprits(first, &parts);
+            }
+        }
+
+        #[test]
+        fn buckets_give_the_plain_sums_of_subsets(first: u64, bytes in prop::collection::vec(any::<u8>(), 0..LEAST_BATCH)) {
+            let points = batch(first);
+            let points: Vec<_> = points.iter().map(|point| &point.0).collect();
+            let plain = [128, 64, 32, 16, 8, 4, 2, 1].map(|bit| {
+                points.iter().zip(&bytes).filter(|(_, byte)| **byte & bit != 0).map(|(point, _)| *point).sum::<EdwardsPoint>()
+            });
+            prop_assert_eq!(sum_subsets(&points, bytes.into_iter()), plain);
+        }
+    }
+
+    #[test]
+    fn secrets_do_not_show() {
+        assert_eq!(format!("{:?}", Scalar::from(77)), "Scalar(…)");
+    }
+
+    proptest! {
+        #[test]
+        fn any_bytes_decode_to_the_point_they_encode_or_to_none(bytes: [u8; 32]) {
+            let encoding = Encoding(bytes);
+            match encoding.decode() {
+                Ok(point) => prop_assert_eq!(point.encode(), encoding),
+                Err(NotAPoint::NotOnCurve) => prop_assert!(encoding.decode_times_eight().is_err()),
+                Err(_) => {}
+            }
+        }
+
+        #[test]
+        fn tables_and_plain_multiplication_agree(a: [u8; 64], b: [u8; 64], c: [u8; 64]) {
+            let (a, b, c) = (scalar(a), scalar(b), scalar(c));
+            let (p, r) = (Point::generator_times(&a), Point::generator_times(&b));
+            prop_assert_eq!(p.times(&c), p.times_public(&c));
+            prop_assert_eq!(SecretBase::new(&p).times(&c), p.times(&c));
+            prop_assert_eq!(PublicBase::new(p).times_plus(&b, &c, &r), p.times(&b) + r.times(&c));
+            prop_assert_eq!(p.times_plus_generator_times(&b, &c), p.times(&b) + Point::generator_times(&c));
+            prop_assert_eq!(Point::weighted_sum(&[b, c], &[p, r]), p.times(&b) + r.times(&c));
+            prop_assert_eq!(Encoding::of_all(&[p, r, Point::identity()]), vec![p.encode(), r.encode(), Point::identity().encode()]);
+        }
+    }
+}

@@ -1,0 +1,441 @@
+//! Checks many ballots at once, with the help of eighth-point hints.
+//!
+//! A compact proof cannot be batched alone, because its hash needs each commitment. Beside the ballot a client may send hints,
+//! which are neither signed nor kept: for each point P below, the encoding of P/8. Hints for one question after another: alpha
+//! and beta of every choice; A and B of every branch of the individual proofs; of the overall proof; of the blank proof. Text:
+//! the 32-byte RFC 8032 strings one after another, in base64 (RFC 4648 section 4, with padding).
+//!
+//! Why eighths: 8H is in the subgroup of prime order whatever point H is, so no point needs a subgroup check of its own. A hint
+//! reveals nothing: anybody can multiply the public P by 1/8.
+//!
+//! The check of a batch, step by step: (0) canonical JSON, this election, shape, hash; (1) each signature by itself; (2) P = 8H,
+//! and P's encoding must be the ballot's own text for alpha and beta; (3) sums of ciphertexts from these P; (4) every
+//! `Σ c_j = Hq(prefix ‖ A_0,B_0,…)` over the P's encodings; (5) with a fresh 128-bit weight for each equation
+//! `A_j − t_j·G − c_j·alpha = 0` and `B_j − t_j·y − c_j·(beta − M_j·G) = 0`, drawn after all hints are fixed, the weighted sum is
+//! the identity (Bellare, Garay, Rabin, EUROCRYPT 1998). A false equation survives with probability at most 2^-128. Nothing
+//! in this needs one key y for all equations, so the service puts ballots of several elections into one batch.
+//!
+//! If the batch fails, each ballot is checked alone with its hints, and if that fails, compactly. Bad hints never decide about
+//! a ballot: a ballot is admitted here if and only if [`check`](super::check::check) admits it.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use rand_core::CryptoRng;
+use yepiao_crypto::arithmetic::{Arithmetic, Library, find_vectors, recompute};
+use yepiao_crypto::elgamal::{Ciphertext, EncodedCiphertext};
+use yepiao_crypto::group::{Encoding, Point, Scalar};
+use yepiao_crypto::hash::Digest;
+use yepiao_crypto::proof::Proof;
+
+use super::check::{check_challenges, check_listed, check_signature, encode_sums, hide, list_branches, read_points};
+use super::claims::{self, Branch, Source};
+use super::{Ballot, BallotFault, CheckedBallot, check_shape};
+use crate::credential::CredentialList;
+use crate::parameters::Election;
+
+/// A ballot's hints, in the order above.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Hints(pub(super) Vec<Encoding>);
+
+/// Why hints cannot be used. This never says anything about the ballot.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+pub enum HintsFault {
+    /// Not canonical base64 of 32-byte strings.
+    #[error("not base64 of 32-byte strings")]
+    Text,
+    /// Not one hint for each point.
+    #[error("{found} instead of {expected} hints")]
+    Count {
+        /// Hints given.
+        found: usize,
+        /// Points of the ballot.
+        expected: usize,
+    },
+    /// A hint is not a point of the curve.
+    #[error("hint {0} is not a point")]
+    Point(usize),
+    /// The hints are not eighths of the ballot's ciphertexts.
+    #[error("the hints do not fit the ciphertexts")]
+    Ciphertexts,
+    /// The hints are not eighths of the commitments of the ballot's proofs.
+    #[error("the hints do not fit the proofs")]
+    Proofs,
+}
+
+impl Hints {
+    /// Reads the base64 text.
+    pub fn parse(text: &str) -> Result<Self, HintsFault> {
+        let bytes = STANDARD.decode(text).map_err(|_| HintsFault::Text)?;
+        let (hints, rest) = bytes.as_chunks();
+        if rest.is_empty() { Ok(Self(hints.iter().copied().map(Encoding::from_bytes).collect())) } else { Err(HintsFault::Text) }
+    }
+
+    /// The base64 text.
+    pub fn to_text(&self) -> String {
+        STANDARD.encode(self.0.iter().flat_map(|hint| *hint.as_bytes()).collect::<Vec<u8>>())
+    }
+
+    /// The hints of a ballot, from its public bytes alone.
+    pub fn of_ballot(election: &Election, bytes: &[u8]) -> Result<Self, BallotFault> {
+        let ballot = Ballot::parse(bytes)?;
+        check_shape(election, &ballot)?;
+        let points = read_points(election, &ballot)?;
+        let claims = claims::of_ballot(election, &ballot, &encode_sums(&points));
+        let mut all = Vec::new();
+        for (question, own) in points.iter().enumerate() {
+            all.extend(own.choices.iter().flat_map(|c| [c.alpha, c.beta]));
+            let of_question = claims.iter().filter(|claim| claim.place.question == question);
+            let branches: Vec<_> = of_question.flat_map(|claim| list_branches(claim, &points)).collect();
+            all.extend(recompute(election.public_key(), &branches));
+        }
+        let eighth = Scalar::from(8).invert().unwrap_or_default();
+        let eighths: Vec<Point> = all.iter().map(|point| point.times_public(&eighth)).collect();
+        Ok(Self(Encoding::of_all(&eighths)))
+    }
+}
+
+// Released under this name.
+#[doc(hidden)]
+pub use HintedBallot as Hinted;
+
+/// A ballot that came with hints.
+#[derive(Debug, Clone, Copy)]
+pub struct HintedBallot<'a> {
+    /// The ballot's bytes.
+    pub ballot: &'a [u8],
+    /// The hints' text.
+    pub hints: &'a str,
+}
+
+/// The result for one ballot of a batch.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Verdict {
+    /// The same result, fault included, that the compact check gives.
+    pub ballot: Result<CheckedBallot, BallotFault>,
+    /// Why the hints could not be used and the compact check decided.
+    pub hints: Result<(), HintsFault>,
+}
+
+/// Checks a batch of ballots with their hints. `credentials` saves the check of listed points, which was done when the list was
+/// read; unlisted credentials are checked too, so the list may be empty. `rng` gives the weights: the operating system's
+/// generator in production.
+pub fn check_batch<R: CryptoRng + ?Sized>(
+    election: &Election,
+    credentials: &CredentialList,
+    batch: &[HintedBallot<'_>],
+    rng: &mut R,
+) -> Vec<Verdict> {
+    match find_vectors() {
+        Some(vectors) => check_batch_with(vectors, election, credentials, batch, rng),
+        None => check_batch_with(Library, election, credentials, batch, rng),
+    }
+}
+
+pub(super) fn check_batch_with<R: CryptoRng + ?Sized>(
+    arithmetic: impl Arithmetic,
+    election: &Election,
+    credentials: &CredentialList,
+    batch: &[HintedBallot<'_>],
+    rng: &mut R,
+) -> Vec<Verdict> {
+    let prepare = |hinted: &HintedBallot<'_>| -> Result<_, Stop> {
+        let ballot = Ballot::parse(hinted.ballot).map_err(BallotFault::from)?;
+        stage(arithmetic, election, credentials, hinted, &ballot)
+    };
+    let verdicts = judge(arithmetic, batch.iter().map(prepare).collect(), rng, |ballot| ballot.to_checked(arithmetic));
+    let verdict = |(hinted, verdict): (&HintedBallot<'_>, Result<CheckedBallot, Stop>)| match verdict {
+        Ok(checked) => Verdict { ballot: Ok(checked), hints: Ok(()) },
+        Err(stop) => stop.decide(election, credentials, hinted),
+    };
+    batch.iter().zip(verdicts).map(verdict).collect()
+}
+
+/// A ballot with its election, for [`admit_batch`].
+#[cfg(feature = "service")]
+#[doc(hidden)]
+pub struct Submission<'a> {
+    pub election: &'a Election,
+    pub credentials: &'a CredentialList,
+    pub hinted: HintedBallot<'a>,
+    /// What [`Ballot::parse`] made of its bytes.
+    pub parsed: &'a Ballot,
+}
+
+/// The verdicts of [`check_batch`] on each ballot and on its hints, without the ciphertexts as points: the service stores only bytes, and
+/// converting the points would cost it much time. The ballots may belong to different elections.
+#[cfg(feature = "service")]
+#[doc(hidden)]
+pub fn admit_batch<R: CryptoRng + ?Sized>(
+    batch: &[Submission<'_>],
+    rng: &mut R,
+) -> Vec<(Result<(), BallotFault>, Result<(), HintsFault>)> {
+    let verdicts = match find_vectors() {
+        Some(vectors) => judge_submissions(vectors, batch, rng),
+        None => judge_submissions(Library, batch, rng),
+    };
+    let verdict = |(submission, verdict): (&Submission<'_>, Result<(), Stop>)| match verdict {
+        Ok(()) => (Ok(()), Ok(())),
+        Err(stop) => {
+            let Verdict { ballot, hints } = stop.decide(submission.election, submission.credentials, &submission.hinted);
+            (ballot.map(drop), hints)
+        }
+    };
+    batch.iter().zip(verdicts).map(verdict).collect()
+}
+
+#[cfg(feature = "service")]
+fn judge_submissions<R: CryptoRng + ?Sized>(
+    arithmetic: impl Arithmetic,
+    batch: &[Submission<'_>],
+    rng: &mut R,
+) -> Vec<Result<(), Stop>> {
+    let staged = batch.iter().map(|one| stage(arithmetic, one.election, one.credentials, &one.hinted, one.parsed));
+    judge(arithmetic, staged.collect(), rng, |_| Ok(()))
+}
+
+/// Step 5 for the ballots that passed the others. `admit` is called for each ballot that passes it.
+fn judge<A: Arithmetic, R: CryptoRng + ?Sized, T>(
+    arithmetic: A,
+    staged: Vec<Result<PreparedBallot<A>, Stop>>,
+    rng: &mut R,
+    admit: impl Fn(&PreparedBallot<A>) -> Result<T, HintsFault>,
+) -> Vec<Result<T, Stop>> {
+    let ready: Vec<&PreparedBallot<A>> = staged.iter().flatten().collect();
+    let together = equations_hold(arithmetic, &ready, rng);
+    let alone = ready.len() == 1;
+    let verdict = |staged: Result<PreparedBallot<A>, Stop>| {
+        let staged = staged?;
+        let holds = together || (!alone && equations_hold(arithmetic, &[&staged], rng));
+        Ok(if holds { admit(&staged) } else { Err(HintsFault::Proofs) }?)
+    };
+    staged.into_iter().map(verdict).collect()
+}
+
+/// A ballot after steps 0 to 4.
+struct PreparedBallot<A: Arithmetic> {
+    /// The public key y of its election.
+    key: Point,
+    credential: Encoding,
+    digest: Digest,
+    answers: Vec<PreparedAnswer<A>>,
+    /// One for each branch, in the order of the commitments.
+    equations: Vec<Equation>,
+    /// A_0, B_0, A_1, B_1, …
+    commitments: Vec<A::Point>,
+}
+
+/// The ciphertexts of one question.
+struct PreparedAnswer<A: Arithmetic> {
+    /// Alpha and beta of each choice.
+    choices: Vec<[A::Point; 2]>,
+    /// Their hints.
+    eighths: Vec<[Encoding; 2]>,
+    /// Index of the first choice that is an answer: 1 where "blank" stands before it.
+    first_answer: usize,
+}
+
+/// A branch: two equations about its commitments.
+struct Equation {
+    question: usize,
+    branch: Branch,
+    proof: Proof,
+}
+
+/// Why a ballot leaves the batch before the equations.
+enum Stop {
+    /// The compact check would refuse it for the same reason.
+    Ballot(BallotFault),
+    /// Nothing is known about the ballot yet.
+    Hints(HintsFault),
+}
+
+impl Stop {
+    /// The verdict, by the compact check if the hints were at fault.
+    fn decide(self, election: &Election, credentials: &CredentialList, hinted: &HintedBallot<'_>) -> Verdict {
+        match self {
+            Self::Ballot(fault) => Verdict { ballot: Err(fault), hints: Ok(()) },
+            Self::Hints(fault) => Verdict { ballot: check_listed(election, credentials, hinted.ballot), hints: Err(fault) },
+        }
+    }
+}
+
+impl From<BallotFault> for Stop {
+    fn from(fault: BallotFault) -> Self {
+        Self::Ballot(fault)
+    }
+}
+
+impl From<HintsFault> for Stop {
+    fn from(fault: HintsFault) -> Self {
+        Self::Hints(fault)
+    }
+}
+
+/// Steps 0 to 4 for one ballot.
+fn stage<A: Arithmetic>(
+    arithmetic: A,
+    election: &Election,
+    credentials: &CredentialList,
+    hinted: &HintedBallot<'_>,
+    ballot: &Ballot,
+) -> Result<PreparedBallot<A>, Stop> {
+    check_shape(election, ballot)?;
+    let digest = check_signature(credentials, ballot, hinted.ballot)?;
+    let hints = Hints::parse(hinted.hints)?.0;
+    let expected = ballot.answers.iter().map(hints_of_answer).fold(0, usize::saturating_add);
+    if hints.len() != expected {
+        return Err(HintsFault::Count { found: hints.len(), expected }.into());
+    }
+    let points = arithmetic.decode_times_eight(&hints).map_err(HintsFault::Point)?;
+
+    // Deal the points out, question by question: ciphertexts first, then commitments.
+    let (mut points, mut hints) = (points.as_slice(), hints.as_slice());
+    let mut answers = Vec::with_capacity(ballot.answers.len());
+    let mut commitments = Vec::with_capacity(expected);
+    for (answer, asked) in ballot.answers.iter().zip(&election.parameters().questions) {
+        let (all, of_choices) = (..hints_of_answer(answer), ..answer.choices.len().saturating_mul(2));
+        let (mut points, mut hints) = points.split_off(all).zip(hints.split_off(all)).ok_or(HintsFault::Proofs)?;
+        let (choices, eighths) = points.split_off(of_choices).zip(hints.split_off(of_choices)).ok_or(HintsFault::Proofs)?;
+        let (choices, eighths) = (choices.as_chunks().0.to_vec(), eighths.as_chunks().0.to_vec());
+        answers.push(PreparedAnswer { choices, eighths, first_answer: usize::from(asked.allows_blank()) });
+        commitments.extend_from_slice(points);
+    }
+
+    // One inversion for all encodings: commitments, sums, ciphertexts.
+    let sums: Vec<A::Point> = answers.iter().flat_map(|answer| answer.sum(arithmetic)).collect();
+    let mut all = [commitments.as_slice(), &sums].concat();
+    all.extend(answers.iter().flat_map(|answer| answer.choices.as_flattened()));
+    let encoded = arithmetic.encode_all(&all);
+    let (encoded_commitments, others) = encoded.split_at_checked(commitments.len()).unwrap_or_default();
+    let (sums, ciphertexts) = others.split_at_checked(sums.len()).unwrap_or_default();
+    let texts = ballot.answers.iter().flat_map(|answer| answer.choices.iter().flat_map(EncodedCiphertext::encodings));
+    if !ciphertexts.iter().eq(texts) {
+        return Err(HintsFault::Ciphertexts.into());
+    }
+    // From here on the points are proved to be the ballot's own: a fault in them is the ballot's, not the hints'.
+    hide(ballot)?;
+    let claims = claims::of_ballot(election, ballot, &EncodedCiphertext::from_pairs(sums));
+    check_challenges(&claims, encoded_commitments).map_err(|_| HintsFault::Proofs)?;
+    let mut equations = Vec::with_capacity(commitments.len());
+    for claim in claims {
+        let question = claim.place.question;
+        let branches = claim.branches.iter().zip(claim.proofs);
+        equations.extend(branches.map(|(branch, proof)| Equation { question, branch: *branch, proof: *proof }));
+    }
+    Ok(PreparedBallot {
+        key: election.public_key().point(),
+        credential: ballot.credential,
+        digest,
+        answers,
+        equations,
+        commitments,
+    })
+}
+
+/// Two hints for each ciphertext and for each branch of each proof.
+fn hints_of_answer(answer: &super::Answer) -> usize {
+    let individual = answer.individual_proofs.iter().map(Vec::len).fold(0, usize::saturating_add);
+    let blank = answer.blank_proof.as_ref().map_or(0, Vec::len);
+    [answer.choices.len(), individual, answer.overall_proof.len(), blank]
+        .into_iter()
+        .fold(0, usize::saturating_add)
+        .saturating_mul(2)
+}
+
+impl<A: Arithmetic> PreparedAnswer<A> {
+    /// Alpha and beta of the sum of the choices that are answers.
+    fn sum(&self, arithmetic: A) -> [A::Point; 2] {
+        let answers = self.choices.iter().skip(self.first_answer);
+        let (alphas, betas): (Vec<_>, Vec<_>) = answers.map(|[alpha, beta]| (*alpha, *beta)).unzip();
+        [arithmetic.sum(&alphas), arithmetic.sum(&betas)]
+    }
+}
+
+impl<A: Arithmetic> PreparedBallot<A> {
+    fn to_checked(&self, arithmetic: A) -> Result<CheckedBallot, HintsFault> {
+        let export = |point, eighth| arithmetic.export(point, eighth).map_err(|_| HintsFault::Ciphertexts);
+        let mut choices = Vec::with_capacity(self.answers.len());
+        for answer in &self.answers {
+            let mut own = Vec::with_capacity(answer.choices.len());
+            for ([alpha, beta], [of_alpha, of_beta]) in answer.choices.iter().zip(&answer.eighths) {
+                own.push(Ciphertext { alpha: export(alpha, of_alpha)?, beta: export(beta, of_beta)? });
+            }
+            choices.push(own);
+        }
+        Ok(CheckedBallot { credential: self.credential, digest: self.digest, choices })
+    }
+}
+
+/// Step 5: whether the weighted sum of all equations of these ballots is the identity.
+fn equations_hold<A: Arithmetic, R: CryptoRng + ?Sized>(arithmetic: A, ballots: &[&PreparedBallot<A>], rng: &mut R) -> bool {
+    let mut terms: Vec<(Scalar, &A::Point)> = Vec::new();
+    // The generator and the keys are on the other side of the equation: each key, its coefficient, and that of the generator.
+    let mut keys: Vec<(Point, Scalar, Scalar)> = Vec::new();
+    for ballot in ballots {
+        // Neighbours with the same key share one multiplication.
+        let (key, mut of_key, mut of_generator) =
+            keys.pop_if(|(key, ..)| *key == ballot.key).unwrap_or((ballot.key, Scalar::ZERO, Scalar::ZERO));
+        // Coefficients of alpha and beta: of each choice, and of the sum, which in the end is added to every choice in it.
+        let choices = ballot.answers.iter().map(|own| vec![[Scalar::ZERO; 2]; own.choices.len()]);
+        let mut of_choices: Vec<Vec<[Scalar; 2]>> = choices.collect();
+        let mut of_sums = vec![[Scalar::ZERO; 2]; ballot.answers.len()];
+        for (Equation { question, branch, proof }, [a, b]) in ballot.equations.iter().zip(ballot.commitments.as_chunks().0) {
+            let Proof { challenge: c, response: t } = *proof;
+            let [weight_a, weight_b] = [Scalar::random_128(rng), Scalar::random_128(rng)];
+            terms.extend([(weight_a, a), (weight_b, b)]);
+            let (weight_a_c, weight_b_c) = (weight_a * c, weight_b * c);
+            of_generator = of_generator + weight_a * t;
+            if branch.value != 0 {
+                of_generator = of_generator - weight_b_c * Scalar::from(branch.value);
+            }
+            of_key = of_key + weight_b * t;
+            let coefficients = match branch.source {
+                Source::Sum => of_sums.get_mut(*question),
+                Source::Choice(choice) => of_choices.get_mut(*question).and_then(|row| row.get_mut(choice)),
+            };
+            let Some([alpha, beta]) = coefficients else { return false };
+            (*alpha, *beta) = (*alpha - weight_a_c, *beta - weight_b_c);
+        }
+        for ((own, of_choices), [sum_alpha, sum_beta]) in ballot.answers.iter().zip(of_choices).zip(of_sums) {
+            for (choice, (points, [alpha, beta])) in own.choices.iter().zip(of_choices).enumerate() {
+                let in_sum = choice >= own.first_answer;
+                let scalars = if in_sum { [alpha + sum_alpha, beta + sum_beta] } else { [alpha, beta] };
+                terms.extend(scalars.into_iter().zip(points));
+            }
+        }
+        keys.push((key, of_key, of_generator));
+    }
+    let expected: Point =
+        keys.iter().map(|(key, of_key, of_generator)| key.times_plus_generator_times(of_key, of_generator)).sum();
+    arithmetic.encode_all(&[arithmetic.weighted_sum(&terms)]) == [expected.encode()]
+}
+
+#[cfg(test)]
+mod tests {
+    use chacha20::ChaCha20Rng;
+    use rand_core::SeedableRng as _;
+
+    use super::*;
+    use crate::ballot::make::Selection;
+    use crate::ballot::tests::{cast, election_with_key, question};
+
+    /// A batch that fails is checked again ballot by ballot, so no verdict would show a wrong sum.
+    #[test]
+    fn the_equations_of_several_elections_hold_together_and_only_under_their_own_keys() {
+        let prepare = |(key, seed): (u64, u8)| {
+            let election = election_with_key(&[question(2, None, 0, 1)], key);
+            let bytes = cast(&election, &[Selection::Answers(vec![true, false])], seed);
+            let hints = Hints::of_ballot(&election, &bytes).unwrap().to_text();
+            let hinted = HintedBallot { ballot: &bytes, hints: &hints };
+            stage(Library, &election, &CredentialList::default(), &hinted, &Ballot::parse(&bytes).unwrap()).ok().unwrap()
+        };
+        let hold = |ballots: &[PreparedBallot<Library>]| {
+            let ballots: Vec<&PreparedBallot<Library>> = ballots.iter().collect();
+            equations_hold(Library, &ballots, &mut ChaCha20Rng::from_seed([3; 32]))
+        };
+        let mut ballots = [(7, 1), (7, 2), (8, 3), (7, 4)].map(prepare);
+        assert!(hold(&ballots));
+        ballots[2].key = ballots[0].key;
+        assert!(!hold(&ballots));
+    }
+}

@@ -1,0 +1,230 @@
+//! The certificate: the signed tally (protocol.md Part I, 14).
+//!
+//! A court or the authority keeps this one document of the service. It names every file of the record by its digest, who could
+//! vote, who did, the totals of each item by people, area and channel, and the outcome in the words of the law. Every field
+//! follows from the other files of the record, so a verifier builds the same certificate ([`expected`]) and compares
+//! ([`check`]). Nothing in it has to be believed, and no program reads it for anything but this comparison.
+//!
+//! [`Decision`] is the certificate of a package of either version. [`Certificate`] has no choice and no extent, and converts into it.
+
+mod compare;
+mod content;
+mod decide;
+mod decision;
+mod first_words;
+mod items;
+mod second_tally;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+
+pub use compare::Difference;
+pub use content::{
+    Candidate, Certificate, CommitteeResult, Head, ItemResult, MatterResult, OptionTotals, Sentence, TurnoutByChannel,
+};
+pub use decide::{DecideFault, Item, Kind, Totals};
+pub use decision::{ChoiceResult, Decision, DecisionItem};
+pub(crate) use items::CountedItem;
+pub(crate) use second_tally::follow_majorities;
+// Released under these names.
+#[doc(hidden)]
+pub use second_tally::{SecondTallyItem as Followed, second_tally as followed};
+pub use second_tally::{SecondTallyItem, second_tally, second_tally_without};
+use serde_json::Value;
+use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
+use yepiao_crypto::hash::Digest;
+
+use crate::channels::turnout::Participation;
+use crate::jcs::{from_jcs, to_jcs};
+use crate::json::JsonFault;
+use crate::jws::{self, JwsFault, Purpose};
+use crate::log::opening::Opening;
+use crate::log::replay::History;
+use crate::outcome::{Language, extent_sentence};
+use crate::package::{Agenda, extent_label};
+use crate::paper::Sheet;
+use crate::parameters::Election;
+use crate::roll;
+use crate::rules::RuleSet;
+use crate::strike::Strike;
+use crate::tally::ElectionResult;
+
+/// The parts of a record from which its certificate is computed, already checked.
+pub struct Parts<'a> {
+    /// The opening.
+    pub opening: &'a Opening,
+    /// The election.
+    pub election: &'a Election,
+    /// The items, in the order of the package.
+    pub items: &'a [Item],
+    /// The rule set.
+    pub rules: &'a RuleSet,
+    /// The totals of the masked roll.
+    pub roll: roll::Totals,
+    /// The turnout.
+    pub participation: Participation,
+    /// The decrypted totals of `people.bel`.
+    pub people: &'a ElectionResult,
+    /// The decrypted totals of `area.bel`.
+    pub area: &'a ElectionResult,
+    /// The sheet of the paper ballots.
+    pub paper: &'a Sheet,
+    /// The log.
+    pub history: &'a History,
+    /// Every file of the record by its name, except certificate, README and manifest.
+    pub files: BTreeMap<String, Digest>,
+}
+
+/// As [`Parts`], without the items: [`Decision::of`] takes them from the package.
+pub struct Sources<'a> {
+    /// The opening.
+    pub opening: &'a Opening,
+    /// The election.
+    pub election: &'a Election,
+    /// The rule set.
+    pub rules: &'a RuleSet,
+    /// The totals of the masked roll.
+    pub roll: roll::Totals,
+    /// The turnout.
+    pub participation: Participation,
+    /// The decrypted totals of `people.bel`.
+    pub people: &'a ElectionResult,
+    /// The decrypted totals of `area.bel`.
+    pub area: &'a ElectionResult,
+    /// The sheet of the paper ballots.
+    pub paper: &'a Sheet,
+    /// The log.
+    pub history: &'a History,
+    /// Every file of the record by its name, except certificate, README and manifest.
+    pub files: BTreeMap<String, Digest>,
+}
+
+/// Why there is no certificate, or not this one.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum CertificateFault {
+    /// The log has no sheet of the paper ballots yet.
+    #[error("the log has no sheet of the paper ballots")]
+    NotCounted,
+    /// The masked roll states other totals than the lists of credentials have.
+    #[error("the roll's totals are not those of the lists of credentials")]
+    Roll,
+    /// The totals cannot be those of these items.
+    #[error("{0}")]
+    Decide(#[from] DecideFault),
+    /// Not a document signed with the certificate key.
+    #[error("{0}")]
+    Jws(#[from] JwsFault),
+    /// A field differs from the record.
+    #[error("{0}")]
+    Differs(#[from] Difference),
+    /// It could not be written, e.g. for a number too great.
+    #[error("{0}")]
+    Json(#[from] JsonFault),
+}
+
+/// The certificate of a record in which nobody was struck off.
+pub fn expected(parts: Parts<'_>) -> Result<Certificate, CertificateFault> {
+    expected_without(parts, &[])
+}
+
+/// The certificate of a record with these strikes.
+pub fn expected_without(parts: Parts<'_>, strikes: &[Strike]) -> Result<Certificate, CertificateFault> {
+    let Parts { opening, election, items, rules, roll, participation, people, area, paper, history, files } = parts;
+    let sources = Sources { opening, election, rules, roll, participation, people, area, paper, history, files };
+    // Only the question of a choice could keep it from being a `Certificate`, and these items have none.
+    Ok(decide_all(sources, &CountedItem::wrap(items), strikes)?.to_certificate().ok_or(DecideFault::MoreQuestions)?)
+}
+
+fn decide_all(parts: Sources<'_>, items: &[CountedItem], strikes: &[Strike]) -> Result<Decision, CertificateFault> {
+    let sheet = parts.history.sheet.ok_or(CertificateFault::NotCounted)?;
+    let counted = if parts.roll.parking_counts { parts.roll.with_parking } else { parts.roll.without_parking };
+    if counted != parts.participation.entitled {
+        return Err(CertificateFault::Roll);
+    }
+    let totals = Totals {
+        questions: &parts.election.parameters().questions,
+        participation: &parts.participation,
+        people: parts.people,
+        area: parts.area,
+        paper: parts.paper,
+        blank: parts.rules.rules().blank_or_invalid.value,
+    };
+    Ok(Decision {
+        phi: parts.election.phi().to_owned(),
+        uuid: parts.opening.uuid.clone(),
+        origin: parts.opening.origin.clone(),
+        rules: parts.rules.digest(),
+        files: parts.files,
+        extent: Vec::new(),
+        roll: parts.roll,
+        items: decide::decide(items, &totals, strikes)?,
+        participation: parts.participation,
+        checkpoint: Head { size: sheet.size, root: sheet.root },
+    })
+}
+
+impl Decision {
+    /// The certificate that follows from a record with this package and these strikes.
+    pub fn of(sources: Sources<'_>, agenda: &Agenda, strikes: &[Strike]) -> Result<Self, CertificateFault> {
+        let items = CountedItem::list(agenda, sources.rules.rules());
+        let mut decision = Self { extent: agenda.extent.clone(), ..decide_all(sources, &items, strikes)? };
+        if !agenda.extent.is_empty() {
+            // Every item says it, because its sentences are quoted without the others.
+            let say = |language| extent_sentence(language, &extent_label(&agenda.extent));
+            let sentence = Sentence { zh: say(Language::Chinese), en: say(Language::English) };
+            decision.items.iter_mut().for_each(|item| item.sentences_mut().insert(0, sentence.clone()));
+        }
+        Ok(decision)
+    }
+
+    /// The bytes of the certificate, signed with the key `certificate` of the opening.
+    pub fn sign(&self, key: &SigningKey) -> Result<Vec<u8>, JsonFault> {
+        Ok(jws::sign(Purpose::Certificate, key, self)?.into_bytes())
+    }
+
+    /// Checks that `bytes` are this certificate, signed by `key`. Returns the first difference in each field of the whole.
+    pub fn faults(&self, bytes: &[u8], key: &VerifyingKey) -> Vec<CertificateFault> {
+        compared(bytes, key, self).unwrap_or_else(|fault| vec![fault])
+    }
+}
+
+impl Certificate {
+    /// The bytes of the certificate, signed with the key `certificate` of the opening.
+    pub fn sign(&self, key: &SigningKey) -> Result<Vec<u8>, JsonFault> {
+        Ok(jws::sign(Purpose::Certificate, key, self)?.into_bytes())
+    }
+}
+
+/// Checks that `bytes` are the certificate that follows from the record, signed by `key`. Returns the first field that differs.
+pub fn check(bytes: &[u8], key: &VerifyingKey, expected: &Certificate) -> Result<(), CertificateFault> {
+    faults(bytes, key, expected).into_iter().next().map_or(Ok(()), Err)
+}
+
+/// As [`check`], but returns the first difference in each field of the whole: a wrong outcome and a wrong list of files are two
+/// faults.
+pub fn faults(bytes: &[u8], key: &VerifyingKey, expected: &Certificate) -> Vec<CertificateFault> {
+    Decision::from(expected.clone()).faults(bytes, key)
+}
+
+fn compared(bytes: &[u8], key: &VerifyingKey, expected: &Decision) -> Result<Vec<CertificateFault>, CertificateFault> {
+    let found = jws::payload(Purpose::Certificate, key, bytes).map_err(CertificateFault::Jws)?;
+    let first = expected.to_certificate().and_then(|certificate| first_words::in_first_words(&certificate));
+    let first = first.map(|first| to_jcs(&first)).transpose()?;
+    let expected = to_jcs(expected)?;
+    if found == expected || first.is_some_and(|first| found == first) {
+        return Ok(Vec::new());
+    }
+    let length = |bytes: &[u8]| format!("{} bytes", bytes.len());
+    let whole = Difference { path: ".".into(), expected: length(&expected), found: length(&found) };
+    // A much longer text is not parsed only to name a field: a few bytes of JSON can take a hundred times their size.
+    if found.len() > expected.len().saturating_mul(2) {
+        return Err(whole.into());
+    }
+    let found = from_jcs::<Value>(&found).map_err(JwsFault::Json)?;
+    let mut differences = compare::each(&from_jcs(&expected)?, &found);
+    if differences.is_empty() {
+        differences.push(whole);
+    }
+    Ok(differences.into_iter().map(Into::into).collect())
+}

@@ -1,0 +1,154 @@
+//! Checks `evidence.zip` in the order of the specification, and stops at the first check that fails.
+
+mod board;
+mod files;
+mod list;
+
+use std::collections::BTreeMap;
+use std::io::{Read, Seek};
+
+use files::Files;
+use serde::{Deserialize, Serialize};
+use yepiao_crypto::hash::Digest;
+
+use super::board::{BoardHead, BoardLeaf};
+use super::count::Status;
+use super::file::{self, Form};
+use super::list::{End, LineHashes, LineLeaf, Opening, Wording};
+use crate::log::note::NoteKey;
+use crate::record::container::Container;
+use crate::stamp::Stamp;
+
+/// What is wrong with a file. The names are those of the specification.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Check {
+    Container,
+    FileUnknown,
+    FileDoubled,
+    FileMissing,
+    FileChanged,
+    Malformed,
+    Signature,
+    BoardRewritten,
+    EntryDropped,
+    EntryRewritten,
+    OtherAttachment,
+    OtherEnd,
+    TextChanged,
+    LineAdded,
+    LineDropped,
+    LineReordered,
+    LineChanged,
+    OtherElectorate,
+    OtherTable,
+    OtherTotals,
+    OtherVerdict,
+    OtherStamp,
+}
+
+/// The first check that failed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct EvidenceFault {
+    pub check: Check,
+    pub file: Option<String>,
+    /// The number of the line or the entry.
+    pub number: Option<i64>,
+}
+
+impl Check {
+    fn in_file(self, file: &str) -> EvidenceFault {
+        EvidenceFault { check: self, file: Some(file.to_owned()), number: None }
+    }
+
+    fn at_number(self, file: &str, number: i64) -> EvidenceFault {
+        EvidenceFault { number: Some(number), ..self.in_file(file) }
+    }
+
+    fn require(self, holds: bool, file: &str) -> Result<(), EvidenceFault> {
+        if holds { Ok(()) } else { Err(self.in_file(file)) }
+    }
+}
+
+/// What a file that passed every check shows.
+pub struct Evidence {
+    pub form: Form,
+    pub key: NoteKey,
+    pub made_at: i64,
+    pub board: Option<CheckedBoard>,
+    pub list: Option<CheckedList>,
+    /// By the names of their files.
+    pub stamps: BTreeMap<String, Stamp>,
+}
+
+/// The board, and the entry that the file is about.
+pub struct CheckedBoard {
+    pub leaves: Vec<BoardLeaf>,
+    pub proved_from: i64,
+    pub number: i64,
+    pub kind: String,
+    pub posted_at: i64,
+    pub digest: Digest,
+    /// Whether the entry was posted before `proved_from`.
+    pub is_joined: bool,
+    /// `None` if it was taken down.
+    pub entry: Option<Entry>,
+    pub attachments: Vec<String>,
+}
+
+impl CheckedBoard {
+    /// When the service says that it was restored from a backup.
+    pub fn list_restores(&self) -> Vec<i64> {
+        self.leaves.iter().filter_map(|leaf| if let BoardLeaf::Restore { at, .. } = leaf { Some(*at) } else { None }).collect()
+    }
+}
+
+/// What the audit reads of an entry.
+#[derive(Deserialize)]
+pub struct Entry {
+    community: String,
+    number: i64,
+    kind: String,
+    names: Vec<Digest>,
+    pub title: String,
+    pub text: String,
+    pub signature: String,
+    pub date: String,
+}
+
+pub struct CheckedList {
+    pub opening: Opening,
+    /// `None` if it was taken down.
+    pub wording: Option<Wording>,
+    pub end: End,
+    /// The digest of the end.
+    pub digest: Digest,
+    pub hashes: LineHashes,
+    /// By rising number. Empty in the public form.
+    pub lines: Vec<LineLeaf>,
+    /// The status of each line by its number, if the list was counted again.
+    pub statuses: Option<BTreeMap<i64, Status>>,
+}
+
+/// Checks a container that was opened with [`file::find_limit`].
+pub fn audit<R: Read + Seek>(container: &Container<R>) -> Result<Evidence, EvidenceFault> {
+    let files = Files::open(container)?;
+    let board = files.manifest.entry.map(|number| board::check_board(&files, number)).transpose()?;
+    let list = files.has(file::END).then(|| list::check_list(&files)).transpose()?;
+    if let Some((entry, list)) = board.as_ref().and_then(|board| board.entry.as_ref()).zip(list.as_ref()) {
+        Check::OtherEnd.require(entry.names.contains(&list.digest), file::END)?;
+    }
+    let mut stamps = BTreeMap::new();
+    for name in files.names() {
+        let digest = match (file::parse_stamped_size(name), &board) {
+            (Some(size), Some(board)) => BoardHead::find_earlier(files.key.name(), &board.leaves, size).map(|head| head.digest()),
+            _ if name == file::END_STAMP => list.as_ref().map(|list| list.digest),
+            _ => continue,
+        };
+        let reply = files.read(name)?;
+        let stamp = digest.and_then(|digest| Stamp::open(&reply, digest).ok());
+        stamps.insert(name.to_owned(), stamp.ok_or_else(|| Check::OtherStamp.in_file(name))?);
+    }
+    files.check_digests()?;
+    Ok(Evidence { form: files.manifest.form, made_at: files.manifest.made_at, key: files.key, board, list, stamps })
+}

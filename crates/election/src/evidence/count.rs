@@ -1,0 +1,268 @@
+//! Which lines count, their totals, and the verdict of a signed vote. The service and the verifier share this one count.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use crate::outcome::{Matter, MatterVerdict, MatterVotes, OutcomeFault, Subject, Turnout};
+use crate::rules::BlankBallots;
+use crate::weight::Weight;
+
+/// How a line came.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Way {
+    /// The owner entered a code that was sent to the phone on the roll.
+    Phone,
+    /// The owner signed on a canvasser's screen.
+    Door,
+    /// The owner signed a sheet.
+    Paper,
+    /// Somebody signed with the owner's written mandate.
+    Mandate,
+}
+
+impl Way {
+    /// Its name in a table.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Phone => "手机",
+            Self::Door => "上门",
+            Self::Paper => "纸质",
+            Self::Mandate => "委托",
+        }
+    }
+}
+
+/// The positions of the options that an owner chose. It is stored as `null`, a number or an array.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(untagged)]
+pub enum Answer {
+    Skipped,
+    One(usize),
+    /// At least two, in ascending order, so that the same choice always compares equal.
+    Several(Vec<usize>),
+}
+
+impl Answer {
+    pub fn new(mut options: Vec<usize>) -> Self {
+        options.sort_unstable();
+        options.dedup();
+        match *options.as_slice() {
+            [] => Self::Skipped,
+            [option] => Self::One(option),
+            _ => Self::Several(options),
+        }
+    }
+
+    pub fn options(&self) -> &[usize] {
+        match self {
+            Self::Skipped => &[],
+            Self::One(option) => std::slice::from_ref(option),
+            Self::Several(options) => options,
+        }
+    }
+}
+
+/// Whose line it is, by the roll that the list is counted against.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Signer<'l> {
+    /// The voter at this position of the roll.
+    Voter(usize),
+    /// Somebody who is no longer on it, with the key that they had.
+    Gone(&'l str),
+}
+
+/// Who sent a line.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Source<'l> {
+    /// It reached the service in the moment in which it was made: from an owner's phone, or in a petition.
+    Direct {
+        /// Stands for the phone number, where that is known.
+        phone: Option<&'l str>,
+        /// Whether the staff gave the voter this number after the list was published.
+        is_number_changed: bool,
+    },
+    /// The staff entered it, and said when it was signed.
+    Entered {
+        way: Way,
+        /// Whether it arrived after the deadline.
+        is_late: bool,
+    },
+}
+
+impl Source<'_> {
+    pub const fn is_number_changed(self) -> bool {
+        matches!(self, Self::Direct { is_number_changed: true, .. })
+    }
+
+    pub const fn is_direct(self) -> bool {
+        matches!(self, Self::Direct { .. })
+    }
+}
+
+/// What counting needs of a line.
+#[derive(Debug, Clone, Copy)]
+pub struct Line<'l> {
+    pub signer: Signer<'l>,
+    /// When the owner signed, which can be long before the line arrived.
+    pub signed_at: i64,
+    /// The order of arrival. It decides between lines of the same instant.
+    pub number: i64,
+    /// The answer to each question. `None` for a withdrawal.
+    pub answers: Option<&'l [Answer]>,
+    pub source: Source<'l>,
+}
+
+impl Line<'_> {
+    /// Whether a later line corrects it. Its date may be the mistake, so it comes with the earliest of all times.
+    pub const fn is_mistyped(&self) -> bool {
+        self.signed_at == i64::MIN
+    }
+}
+
+/// What became of a line.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Status {
+    Counts,
+    /// Another line of the voter stands in its place.
+    Replaced,
+    /// It is the voter's last line, and takes the others back.
+    Withdrawal,
+    /// It would count, but the signer is no longer a voter.
+    Lapsed,
+}
+
+/// The totals of a list. They stand in its signed end, so their JSON cannot change.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Totals {
+    pub entitled: Weight,
+    pub answered: Weight,
+    /// Those without a line that counts.
+    pub silent: Weight,
+    /// How many signers are no longer voters.
+    pub lapsed: u64,
+    pub questions: Vec<QuestionTotals>,
+    /// Only a signed vote that is closed has one.
+    pub verdict: Option<MatterVerdict>,
+}
+
+/// The totals of one question.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct QuestionTotals {
+    /// An owner who chose several options counts fully in each.
+    pub options: Vec<Weight>,
+    /// Those who answered the list, but not this question.
+    pub skipped: Weight,
+}
+
+/// The lines of one signer.
+pub struct SignerLines<'l> {
+    /// The line that stands, with its position among all lines.
+    pub last: Option<(usize, Line<'l>)>,
+    /// The lines that could stand, including `last`.
+    pub admitted: Vec<Line<'l>>,
+    /// Whether a line from a changed number was kept from replacing one from another number.
+    pub has_held_back: bool,
+    /// When `last` was signed.
+    latest: i64,
+}
+
+impl<'l> SignerLines<'l> {
+    /// Lines have to be added in the order of their arrival.
+    fn add(&mut self, position: usize, line: Line<'l>) {
+        if let Source::Direct { phone, is_number_changed: true } = line.source
+            && self.admitted.iter().any(|earlier| matches!(earlier.source, Source::Direct { phone: other, .. } if other != phone))
+        {
+            self.has_held_back = true;
+            return;
+        }
+        // A direct line was made after all that arrived before it, whatever the clocks of two instances say.
+        if line.source.is_direct() || line.signed_at >= self.latest {
+            (self.last, self.latest) = (Some((position, line)), self.latest.max(line.signed_at));
+        }
+        self.admitted.push(line);
+    }
+}
+
+/// Decides for each signer which line stands: the one that was signed last.
+pub fn group_by_signer<'l>(lines: &[Line<'l>]) -> BTreeMap<Signer<'l>, SignerLines<'l>> {
+    let mut by_arrival: Vec<(usize, Line<'l>)> = lines.iter().copied().enumerate().collect();
+    by_arrival.sort_by_key(|(_, line)| line.number);
+    let mut groups = BTreeMap::new();
+    for (position, line) in by_arrival {
+        let empty = || SignerLines { last: None, admitted: Vec::new(), has_held_back: false, latest: i64::MIN };
+        groups.entry(line.signer).or_insert_with(empty).add(position, line);
+    }
+    groups
+}
+
+/// The status of each line, in the same order. A voter's last line counts.
+pub fn rank(lines: &[Line<'_>]) -> Vec<Status> {
+    let standing: BTreeSet<usize> =
+        group_by_signer(lines).values().filter_map(|group| group.last).map(|(position, _)| position).collect();
+    let find_status = |(position, line): (usize, &Line<'_>)| match (line.answers, line.signer) {
+        _ if !standing.contains(&position) => Status::Replaced,
+        (None, _) => Status::Withdrawal,
+        (Some(_), Signer::Gone(_)) => Status::Lapsed,
+        (Some(_), Signer::Voter(_)) => Status::Counts,
+    };
+    lines.iter().enumerate().map(find_status).collect()
+}
+
+/// Adds up the lines that count. `option_counts` has the number of options of each question, and `areas` the area of each voter.
+pub fn add_up(option_counts: impl Iterator<Item = usize>, areas: &[u64], lines: &[Line<'_>]) -> Result<Totals, OutcomeFault> {
+    let empty = |option_count| QuestionTotals { options: vec![Weight::ZERO; option_count], skipped: Weight::ZERO };
+    let mut totals = Totals {
+        entitled: Weight::ZERO,
+        answered: Weight::ZERO,
+        silent: Weight::ZERO,
+        lapsed: 0,
+        questions: option_counts.map(empty).collect(),
+        verdict: None,
+    };
+    let mut answers_by_voter = BTreeMap::new();
+    for (line, status) in lines.iter().zip(rank(lines)) {
+        match (status, line.signer, line.answers) {
+            (Status::Counts, Signer::Voter(voter), Some(answers)) => answers_by_voter.extend([(voter, answers)]),
+            (Status::Lapsed, ..) => totals.lapsed = totals.lapsed.saturating_add(1),
+            _ => {}
+        }
+    }
+    for (voter, &area) in areas.iter().enumerate() {
+        let add = |sum: &mut Weight| sum.plus(Weight { people: 1, area }).map(|new| *sum = new).ok_or(OutcomeFault::TooLarge);
+        add(&mut totals.entitled)?;
+        let Some(answers) = answers_by_voter.get(&voter) else {
+            add(&mut totals.silent)?;
+            continue;
+        };
+        add(&mut totals.answered)?;
+        for (index, QuestionTotals { options, skipped }) in totals.questions.iter_mut().enumerate() {
+            let chosen = answers.get(index).map(Answer::options).unwrap_or_default();
+            if chosen.is_empty() {
+                add(skipped)?;
+            }
+            for (_, sum) in options.iter_mut().enumerate().filter(|(option, _)| chosen.contains(option)) {
+                add(sum)?;
+            }
+        }
+    }
+    Ok(totals)
+}
+
+/// The verdict of a signed vote, whose one question has the options 同意, 反对 and 弃权.
+pub fn decide(subject: Subject, totals: &Totals) -> Result<MatterVerdict, OutcomeFault> {
+    let Some(&[favour, against, abstain]) = totals.questions.first().map(|question| question.options.as_slice()) else {
+        return Err(OutcomeFault::OptionsDiffer);
+    };
+    // An extent can lose all its voters, and nobody is two thirds of nobody.
+    if totals.answered == Weight::ZERO {
+        return Ok(MatterVerdict::TooFewTookPart);
+    }
+    // A line without an answer is refused, so there is nothing blank, and both readings of blank ballots agree.
+    let turnout = Turnout { total: totals.entitled, valid: totals.answered, blank: Weight::ZERO, invalid: Weight::ZERO };
+    let matter =
+        Matter::decide(subject.majority(), MatterVotes { turnout, favour, against, abstain }, BlankBallots::Participates)?;
+    Ok(matter.readings.by_rule.verdict)
+}

@@ -1,0 +1,143 @@
+//! Compares a file that passed its audit with a receipt or a checkpoint that somebody kept.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use serde::Serialize;
+
+use super::LINK_PARAMETER;
+use super::audit::{CheckedBoard, CheckedList, Evidence};
+use super::board::{BoardHead, BoardLeaf, find_last_number};
+use super::list::LineReceipt;
+use crate::log::note::{Note, NoteFault};
+
+/// For so long after an entry's time, a file can be packed without it: the entry's transaction may still have been running.
+const POSTING_MS: i64 = 60_000;
+
+/// What a kept note claims.
+pub enum Claim {
+    Receipt(LineReceipt),
+    Checkpoint(BoardHead),
+}
+
+/// A note that somebody kept. Its signature is not checked yet.
+pub struct Kept {
+    note: Note,
+    pub claim: Claim,
+}
+
+/// How a kept note relates to a file. The names are those of the specification.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Outcome {
+    Included,
+    /// It is of another list, or the file has no board.
+    Unrelated,
+    /// It was lost in a restore that the service declared.
+    Lost,
+    /// The board has grown since the file was packed.
+    Newer,
+    OtherKey,
+    FalseNote,
+    ReceiptFork,
+    CheckpointFork,
+}
+
+/// The answer of a verifier, from the best to the worst.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Verdict {
+    Valid,
+    /// Nothing is wrong, but something kept could not be confirmed.
+    Incomplete,
+    Invalid,
+}
+
+impl Outcome {
+    pub const fn verdict(self) -> Verdict {
+        match self {
+            Self::Included => Verdict::Valid,
+            Self::Unrelated | Self::Lost | Self::Newer => Verdict::Incomplete,
+            Self::OtherKey | Self::FalseNote | Self::ReceiptFork | Self::CheckpointFork => Verdict::Invalid,
+        }
+    }
+}
+
+/// The note in the fragment of a link.
+fn decode_link(link: &str) -> Option<String> {
+    let (_, fragment) = link.split_once('#')?;
+    let value = fragment.split(['?', '&']).find_map(|parameter| parameter.strip_prefix(LINK_PARAMETER))?;
+    String::from_utf8(URL_SAFE_NO_PAD.decode(value.split_whitespace().next()?).ok()?).ok()
+}
+
+impl Kept {
+    /// Reads a note, or a link that carries one.
+    pub fn parse(text: &str) -> Result<Self, NoteFault> {
+        let note = Note::parse_copy(decode_link(text).as_deref().unwrap_or(text))?;
+        let receipt = LineReceipt::parse(note.text()).map(Claim::Receipt);
+        let claim = receipt.or_else(|| BoardHead::parse(note.text()).map(Claim::Checkpoint)).ok_or(NoteFault::Form)?;
+        Ok(Self { note, claim })
+    }
+
+    /// The number of the line, or of the newest entry.
+    pub const fn number(&self) -> i64 {
+        match &self.claim {
+            Claim::Receipt(receipt) => receipt.number,
+            Claim::Checkpoint(head) => head.last_number,
+        }
+    }
+
+    pub const fn time(&self) -> i64 {
+        match &self.claim {
+            Claim::Receipt(receipt) => receipt.recorded_at,
+            Claim::Checkpoint(head) => head.last_time,
+        }
+    }
+
+    pub fn compare(&self, evidence: &Evidence) -> Outcome {
+        match self.note.verify_by(&evidence.key) {
+            Ok(_) => {}
+            Err(NoteFault::Unsigned { .. }) => return Outcome::OtherKey,
+            Err(_) => return Outcome::FalseNote,
+        }
+        match (&self.claim, &evidence.list, &evidence.board) {
+            (Claim::Receipt(receipt), Some(list), _) if receipt.list == list.end.list => compare_receipt(receipt, list),
+            (Claim::Checkpoint(head), ..) if head.tree.origin != evidence.key.name() => Outcome::FalseNote,
+            (Claim::Checkpoint(head), _, Some(board)) => compare_checkpoint(head, board, evidence.made_at),
+            _ => Outcome::Unrelated,
+        }
+    }
+}
+
+fn compare_receipt(receipt: &LineReceipt, list: &CheckedList) -> Outcome {
+    if receipt.opening == list.end.opening && list.hashes.get(&receipt.number) == Some(&receipt.hash) {
+        Outcome::Included
+    } else if list.end.restores.iter().any(|restore| receipt.number > restore.kept && receipt.recorded_at <= restore.at) {
+        Outcome::Lost
+    } else {
+        Outcome::ReceiptFork
+    }
+}
+
+fn compare_checkpoint(head: &BoardHead, board: &CheckedBoard, made_at: i64) -> Outcome {
+    let (leaves, size) = (&board.leaves, usize::try_from(head.tree.size).unwrap_or(usize::MAX));
+    let explains = |(position, leaf): (usize, &BoardLeaf)| {
+        let BoardLeaf::Restore { at, next } = *leaf else { return false };
+        let is_skipped =
+            || head.last_number < next && find_last_number(leaves.get(..position).unwrap_or_default()) < head.last_number;
+        // A real restore skips the numbers that it lost. So none can be declared in front of an entry that was rewritten.
+        let is_number_reused = || leaves.iter().skip(position).any(|later| later.entry_number() == Some(head.last_number));
+        // A backup from before the log began has no start, so that even leaf 0 is a new one.
+        (position < size || at == board.proved_from) && (head.last_time < at || is_skipped()) && !is_number_reused()
+    };
+    // After a restore, a newer board can have fewer leaves.
+    let is_ahead = size > leaves.len() || head.last_number > find_last_number(leaves);
+    if BoardHead::find_earlier(&head.tree.origin, leaves, head.tree.size).as_ref() == Some(head) {
+        Outcome::Included
+    } else if leaves.iter().enumerate().any(explains) {
+        Outcome::Lost
+    } else if is_ahead && head.last_time.saturating_add(POSTING_MS) >= made_at {
+        Outcome::Newer
+    } else {
+        Outcome::CheckpointFork
+    }
+}

@@ -1,0 +1,64 @@
+//! Decides whose line it is, when the roll may have changed since the line was given.
+
+use std::collections::{BTreeSet, HashMap};
+
+use crate::roll::UnitAddress;
+
+/// Right holders, by their lookup keys and their names.
+#[derive(Clone, Copy)]
+pub struct People<'p> {
+    pub holders: &'p [String],
+    pub names: &'p [String],
+}
+
+impl People<'_> {
+    /// Whether one of `others` is among these. A lookup key changes when an ID number is added or corrected, so a name of the
+    /// same plain spelling matches too.
+    pub fn includes_any(self, others: People<'_>, spell: impl Fn(&str) -> String) -> bool {
+        others.holders.iter().any(|holder| self.holders.contains(holder))
+            || others.names.iter().any(|name| self.names.iter().any(|own| spell(own) == spell(name)))
+    }
+}
+
+/// The positions of a list's voters, by key and by flat.
+pub struct VoterIndex {
+    has_roll: bool,
+    position_by_key: HashMap<String, usize>,
+    position_by_unit: HashMap<UnitAddress, usize>,
+}
+
+impl VoterIndex {
+    /// `voters` gives the key and the flats of each.
+    pub fn new<'v>(has_roll: bool, voters: impl Iterator<Item = (&'v str, &'v [UnitAddress])>) -> Self {
+        let (mut position_by_key, mut position_by_unit) = (HashMap::new(), HashMap::new());
+        for (position, (key, units)) in voters.enumerate() {
+            position_by_key.insert(key.to_owned(), position);
+            position_by_unit.extend(units.iter().map(|unit| (unit.clone(), position)));
+        }
+        Self { has_roll, position_by_key, position_by_unit }
+    }
+
+    pub fn find_by_key(&self, key: &str) -> Option<usize> {
+        self.position_by_key.get(key).copied()
+    }
+
+    pub fn find_by_unit(&self, unit: &UnitAddress) -> Option<usize> {
+        self.position_by_unit.get(unit).copied()
+    }
+
+    /// Finds the voters for whom a line counts: the one with its key, and each who has one of its flats and, by `has_signer`,
+    /// one of its signers. There are two if a co-owner was added to one of the signer's two flats. Without a roll only the key
+    /// matches, because anybody could enter a neighbour's flat and name.
+    pub fn find_signers(&self, key: &str, units: &[UnitAddress], has_signer: impl Fn(usize) -> bool) -> BTreeSet<usize> {
+        let mut positions: BTreeSet<usize> = self.find_by_key(key).into_iter().collect();
+        if !self.has_roll {
+            return positions;
+        }
+        for position in units.iter().filter_map(|unit| self.find_by_unit(unit)) {
+            if !positions.contains(&position) && has_signer(position) {
+                positions.insert(position);
+            }
+        }
+        positions
+    }
+}

@@ -1,0 +1,84 @@
+//! Extracts (参加证明): the service's signed word that a ballot of one voter was counted in a poll.
+//!
+//! ```text
+//! yepiao/extract/v1
+//! <origin>
+//! <SHA-256 of certificate.jws>
+//! <the voter's number in roll.json>
+//! <the voter's flats, a JSON array of texts>
+//! 这一户有一张表决票计入了结果。A ballot of this household was counted.
+//! ```
+//!
+//! as a [`Note`] signed with the receipt key of the opening. It names no entry of the log, because that would tell the channel,
+//! and the totals of a small channel can show a choice. So a record confirms who signed an extract, but not that it is true.
+
+use yepiao_crypto::hash::Digest;
+
+use crate::count::Count;
+use crate::jcs::from_jcs;
+use crate::log::note::{KeyKind, Note, NoteFault, NoteKey};
+use crate::log::opening::Opening;
+
+const FIRST_LINE: &str = "yepiao/extract/v1";
+const STATEMENT: &str = "这一户有一张表决票计入了结果。A ballot of this household was counted.";
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Extract {
+    /// The poll's log: `<host>/<uuid>`.
+    pub origin: String,
+    /// The digest of the certificate of the result in which the ballot was counted.
+    pub certificate: Digest,
+    pub voter: u64,
+    /// The voter's units that count, such as `3栋-2单元-501室`.
+    pub flats: Vec<String>,
+}
+
+/// Why a note is not an extract of a record.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum ExtractFault {
+    #[error("not the six lines of an extract")]
+    Form,
+    #[error("of another poll")]
+    OtherPoll,
+    #[error("{0}")]
+    Note(#[from] NoteFault),
+    #[error("the extract names a certificate that the record does not have")]
+    OtherCertificate,
+}
+
+impl Extract {
+    /// Whether a note claims to be an extract.
+    pub fn is_claimed_by(note: &Note) -> bool {
+        note.text().lines().next() == Some(FIRST_LINE)
+    }
+
+    #[cfg(feature = "service")]
+    pub fn sign(&self, signer: &crate::log::note::NoteSigner) -> Result<Note, ExtractFault> {
+        let Self { origin, certificate, voter, flats } = self;
+        let flats = crate::jcs::to_jcs(flats).ok().and_then(|json| String::from_utf8(json).ok());
+        let flats = flats.ok_or(ExtractFault::Form)?;
+        let mut note = Note::new(format!("{FIRST_LINE}\n{origin}\n{certificate}\n{voter}\n{flats}\n{STATEMENT}\n"))?;
+        note.sign(signer, 0);
+        Ok(note)
+    }
+
+    /// Reads an extract of the record that has this opening and this digest of `certificate.jws`.
+    pub fn open(note: &Note, opening: &Opening, certificate: Option<Digest>) -> Result<Self, ExtractFault> {
+        let extract = Self::parse(note.text()).ok_or(ExtractFault::Form)?;
+        let key = NoteKey::new(&opening.origin, KeyKind::Note, opening.keys.receipt).ok();
+        note.verify_by(&key.filter(|key| key.name() == extract.origin).ok_or(ExtractFault::OtherPoll)?)?;
+        if certificate == Some(extract.certificate) { Ok(extract) } else { Err(ExtractFault::OtherCertificate) }
+    }
+
+    fn parse(text: &str) -> Option<Self> {
+        let lines: Vec<&str> = text.split('\n').collect();
+        let [FIRST_LINE, origin, certificate, voter, flats, STATEMENT, ""] = lines[..] else { return None };
+        let Count(voter) = voter.parse().ok()?;
+        Some(Self {
+            origin: origin.to_owned(),
+            certificate: certificate.parse().ok()?,
+            voter,
+            flats: from_jcs(flats.as_bytes()).ok()?,
+        })
+    }
+}

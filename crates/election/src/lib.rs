@@ -1,0 +1,73 @@
+//! Everything that a record of an election proves, and the audit that checks it.
+//!
+//! Why a layer without files, clock or network: to believe a result, an auditor reads this module and [`yepiao_crypto`], and
+//! nothing else. Randomness and time are parameters, so every test is a calculation.
+//!
+//! `docs/develop/architecture.md` says which files an auditor has to read, in which order, and which the audit does not use.
+//!
+//! # Modules
+//!
+//! | subject | modules |
+//! |---|---|
+//! | before the vote | [`roll`] (who may vote, with what weight), [`rules`], [`package`] (the items), [`credential`], [`trustees`], [`parameters`] (the election) |
+//! | the vote | [`ballot`], [`log`], [`channels`] (how each vote was cast), [`paper`], [`strike`] (candidates who withdrew or may not serve) |
+//! | the count | [`ballot_box`], [`tally`], [`strong`], [`outcome`] (民法典 278), [`certificate`] |
+//! | the files | [`archive`] (`.bel`, for every Belenios program), [`record`] (`record.zip`, everything) |
+//! | the checks | [`audit`] (one archive), [`record::audit()`] (the whole record) |
+//! | lists and the board | `evidence` (`evidence.zip`, with its count and its audit) |
+//! | texts | [`json`] (canonical as the independent tool writes it), [`jcs`] (RFC 8785, for everything that Yepiao itself signs or hashes), [`jws`] (signed documents) |
+//! | used by every layer above | `language` (Chinese and English texts), `time` (minute, hour and day) |
+//!
+//! This crate is internal to Yepiao. Other programs should use `yepiao::election`, which is stable.
+
+// Clippy's own switches exempt tests from the lints on panics; these two have none.
+#![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
+#![warn(missing_docs)]
+
+pub mod archive;
+pub mod audit;
+pub mod ballot;
+pub mod ballot_box;
+pub mod certificate;
+pub mod channels;
+pub mod count;
+pub mod credential;
+#[cfg(feature = "service")]
+mod enums;
+pub mod envelope;
+// Only the service signs and packs evidence.
+#[cfg_attr(not(feature = "service"), allow(dead_code))]
+#[doc(hidden)]
+pub mod evidence;
+#[doc(hidden)]
+pub mod exposure;
+#[doc(hidden)]
+pub mod extract;
+pub mod jcs;
+pub mod json;
+pub mod jws;
+#[doc(hidden)]
+pub mod language;
+pub mod log;
+pub mod outcome;
+pub mod package;
+pub mod pair;
+pub mod paper;
+pub mod parameters;
+pub mod participants;
+pub mod possession;
+pub mod record;
+pub mod roll;
+pub mod rules;
+pub mod serial;
+pub mod shape;
+#[doc(hidden)]
+pub mod stamp;
+pub mod strike;
+pub mod strong;
+pub mod tally;
+pub mod text;
+#[doc(hidden)]
+pub mod time;
+pub mod trustees;
+pub mod weight;

@@ -1,0 +1,100 @@
+//! What a log lost (protocol.md Part I, 6): the service was restored from a backup that lacks the newest entries, and nobody has
+//! them any more.
+//!
+//! The service had signed a longer tree. So that its signature is no contradiction that somebody has to discover, the log says so
+//! itself: with a `notice` whose digest is that of the signed tree and of the number of entries kept of it. The file `losses.json` of
+//! the record says in plain figures what the digest stands for.
+
+use serde::{Deserialize, Serialize};
+use yepiao_crypto::hash::Digest;
+
+use super::checkpoint::Checkpoint;
+use super::receipt::Receipt;
+use crate::jcs::{from_jcs, to_jcs};
+use crate::json::JsonFault;
+use crate::weight::Weight;
+
+/// What the receipts of lost ballots in a record prove.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+pub struct LostVotes {
+    /// Number of receipts.
+    pub receipts: usize,
+    /// Their voters of whom no ballot and no paper counts.
+    pub uncounted: Weight,
+}
+
+/// Entries that were signed and lost.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Loss {
+    /// The `notice` that says so, from 0.
+    pub index: u64,
+    /// The log has the first `kept` entries of the signed tree.
+    pub kept: u64,
+    /// Root of the signed tree.
+    pub root: Digest,
+    /// Number of its entries.
+    pub size: u64,
+}
+
+impl Loss {
+    /// The digest that the `notice` has.
+    pub fn digest(&self) -> Digest {
+        let Self { index: _, kept, root, size } = self;
+        Digest::of(format!("yepiao/loss/v1|{kept}|{size}|{root}").as_bytes())
+    }
+
+    /// Whether this explains that the log does not have the entry of a receipt.
+    pub fn explains_receipt(&self, receipt: &Receipt) -> bool {
+        (self.kept..self.size).contains(&receipt.leaf.index)
+    }
+
+    /// Whether this explains that the log is another one than when a checkpoint was signed. Of a smaller one than that of the notice
+    /// only the size can be compared.
+    pub fn explains_checkpoint(&self, checkpoint: &Checkpoint) -> bool {
+        let within = self.kept < checkpoint.size && checkpoint.size < self.size;
+        within || (checkpoint.size, checkpoint.root) == (self.size, self.root)
+    }
+
+    /// Whether the figures are possible: something is lost, and what was kept stands before the notice.
+    pub const fn is_possible(&self) -> bool {
+        self.kept < self.size && self.kept <= self.index
+    }
+
+    /// Reads `losses.json`.
+    pub fn parse_all(bytes: &[u8]) -> Result<Vec<Self>, JsonFault> {
+        from_jcs(bytes)
+    }
+
+    /// The bytes of `losses.json`.
+    pub fn to_bytes(losses: &[Self]) -> Result<Vec<u8>, JsonFault> {
+        to_jcs(&losses)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::log::leaf::{Entry, Leaf};
+
+    #[test]
+    fn the_file_and_the_digest_are_these_bytes() {
+        let loss = Loss { index: 12, kept: 10, root: Digest::of(b"root"), size: 15 };
+        let text = format!(r#"[{{"index":12,"kept":10,"root":"{}","size":15}}]"#, loss.root);
+        assert_eq!(Loss::to_bytes(&[loss]).unwrap(), text.as_bytes());
+        assert_eq!(Loss::parse_all(text.as_bytes()).unwrap(), [loss]);
+        assert_eq!(loss.digest(), Digest::of(format!("yepiao/loss/v1|10|15|{}", loss.root).as_bytes()));
+        assert!(loss.is_possible());
+        // The same for both languages.
+        let vector: serde_json::Value = serde_json::from_str(include_str!("../../../../tests/vectors/losses-v1.json")).unwrap();
+        let bytes = |name: &str| vector[name].as_str().unwrap().as_bytes().to_vec();
+        let [same] = Loss::parse_all(&bytes("file")).unwrap()[..] else { panic!() };
+        let notice = Leaf::parse(&bytes("notice")).unwrap();
+        assert_eq!((notice.index, notice.entry), (same.index, Entry::Notice { sha256: same.digest() }));
+        assert!(!Loss { size: 10, ..loss }.is_possible() && !Loss { kept: 13, ..loss }.is_possible());
+        let explains = |size, root| loss.explains_checkpoint(&Checkpoint { origin: "o".into(), size, root });
+        let other = Digest::of(b"another");
+        assert!(explains(15, loss.root) && explains(11, other));
+        assert!(!explains(15, other) && !explains(10, other) && !explains(16, loss.root));
+    }
+}

@@ -1,0 +1,90 @@
+//! The second tally: owners who did not vote are added to the majority, where 议事规则 says so. Always published apart from the
+//! first, and labelled.
+//!
+//! It may only be published if these owners got the ballot with proof and were warned of what silence means. They are added to
+//! those who took part, and to the side that already has more than half of both counts. If no side has, there is no second
+//! tally.
+
+use super::choice::{self, Choice, ChoiceReading};
+use super::committee::{Committee, CommitteeReading, CommitteeVotes};
+use super::majority::Majority;
+use super::matter::{Matter, MatterReading, MatterVotes, read};
+use super::turnout::{OutcomeFault, Turnout};
+use crate::weight::Weight;
+
+/// Adds the silent to the majority of a matter and decides it again. `None` if neither 同意 nor 反对 nor 弃权 has more than half of
+/// both counts.
+pub fn followed_matter(matter: &Matter, silent: Weight) -> Result<Option<(MatterVotes, MatterReading)>, OutcomeFault> {
+    let took_part = matter.readings.by_rule.took_part;
+    let after = added(&matter.votes.turnout, took_part, silent)?;
+    let leads = |votes: Weight| Majority::Ordinary.approval(votes, took_part).carried;
+    let add = |votes: Weight| votes.plus(silent).ok_or(OutcomeFault::TooLarge);
+    let votes = matter.votes;
+    let votes = if leads(votes.favour) {
+        MatterVotes { favour: add(votes.favour)?, ..votes }
+    } else if leads(votes.against) {
+        MatterVotes { against: add(votes.against)?, ..votes }
+    } else if leads(votes.abstain) {
+        MatterVotes { abstain: add(votes.abstain)?, ..votes }
+    } else {
+        return Ok(None);
+    };
+    Ok(Some((votes, read(matter.majority, &votes, after))))
+}
+
+/// Adds the silent to the answer of a choice that has more than half of both counts, and decides it again. Returns the votes for
+/// each answer and the reading, or `None` if no answer has. Several offers together are no majority that could be followed.
+pub fn followed_choice(choice: &Choice, silent: Weight) -> Result<Option<(Vec<Weight>, ChoiceReading)>, OutcomeFault> {
+    let Matter { majority, votes, .. } = choice.offers.first().ok_or(OutcomeFault::OtherItem)?;
+    let took_part = choice.readings.by_rule.took_part;
+    let after = added(&votes.turnout, took_part, silent)?;
+    let offers = choice.offers.iter().map(|offer| offer.votes.favour);
+    let mut answers: Vec<Weight> = offers.chain([votes.against, choice.abstain]).collect();
+    let Some(leader) = answers.iter_mut().find(|answer| Majority::Ordinary.approval(**answer, took_part).carried) else {
+        return Ok(None);
+    };
+    *leader = leader.plus(silent).ok_or(OutcomeFault::TooLarge)?;
+    let [offers @ .., against, _] = answers.as_slice() else { return Err(OutcomeFault::OtherItem) };
+    let read_offer =
+        |favour: &Weight| (*favour, read(*majority, &MatterVotes { favour: *favour, against: *against, ..*votes }, after));
+    let reading = choice::read(&offers.iter().map(read_offer).collect::<Vec<_>>(), None)?;
+    Ok(Some((answers, reading)))
+}
+
+/// As [`followed_committee_without`], with nobody struck off.
+pub fn followed_committee(
+    committee: &Committee,
+    votes: &CommitteeVotes,
+    silent: Weight,
+) -> Result<(CommitteeVotes, CommitteeReading), OutcomeFault> {
+    followed_committee_without(committee, votes, &[], silent)
+}
+
+/// Adds the silent to the votes of each candidate whom more than half of both counts chose, and to those who took part, and
+/// decides the election again.
+pub fn followed_committee_without(
+    committee: &Committee,
+    votes: &CommitteeVotes,
+    struck: &[usize],
+    silent: Weight,
+) -> Result<(CommitteeVotes, CommitteeReading), OutcomeFault> {
+    let first = committee.decide(votes)?.by_rule;
+    let after = added(&votes.turnout, first.took_part, silent)?;
+    let mut votes = votes.clone();
+    for (favour, approval) in votes.favour.iter_mut().zip(&first.approvals) {
+        if approval.carried {
+            *favour = favour.plus(silent).ok_or(OutcomeFault::TooLarge)?;
+        }
+    }
+    let reading = committee.read(&votes, struck, after);
+    Ok((votes, reading))
+}
+
+/// Those who took part and the silent. An owner whose ballot was received, even a void one, is not silent.
+fn added(turnout: &Turnout, took_part: Weight, silent: Weight) -> Result<Weight, OutcomeFault> {
+    let returned = Weight::sum([turnout.valid, turnout.blank, turnout.invalid, silent]).ok_or(OutcomeFault::TooLarge)?;
+    if !returned.within(turnout.total) {
+        return Err(OutcomeFault::MoreThanRoll);
+    }
+    took_part.plus(silent).ok_or(OutcomeFault::TooLarge)
+}

@@ -1,0 +1,270 @@
+//! The package in either version. Version 2 adds an extent, annexes, amounts, a choice among offers, a recall and the run-off.
+
+use serde::{Deserialize, Serialize};
+use yepiao_crypto::hash::Digest;
+
+use super::extent::{Part, extent_covers};
+use super::item::{Candidate, CommitteeItem, Item, MatterItem};
+use super::offer::{Annex, ChoiceItem};
+use super::{AgendaFault, MAX_BYTES, Package, PackageProblem, candidates_digest, check};
+use crate::jcs::{from_jcs, to_jcs};
+use crate::json::JsonFault;
+use crate::log::opening::Opening;
+use crate::outcome::Subject;
+use crate::parameters::Parameters;
+use crate::roll::UnitAddress;
+use crate::rules::RuleSet;
+
+/// `package.json` of version 1 or 2.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Agenda {
+    /// Version of this form: always [`Agenda::least_version`], so that older verifiers read every package that they can.
+    pub version: u32,
+    /// Name of the community 小区.
+    pub community: String,
+    /// Title of the poll; the election's `name`.
+    pub title: String,
+    /// What it is about, or empty; the election's `description`.
+    pub text: String,
+    /// What is asked, in this order.
+    pub items: Vec<AgendaItem>,
+    /// SHA-256 of `rules.toml`.
+    pub rules: Digest,
+    /// `SHA-256(salt ‖ canonical full roll)`, as in the opening.
+    pub roll: Digest,
+    /// The parts of the estate whose owners decide alone; empty for the whole estate.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub extent: Vec<Part>,
+    /// Documents of the whole poll.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub annexes: Vec<Annex>,
+    /// The uuid of the poll whose run-off this is. A run-off has no run-off.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub follows: Option<String>,
+}
+
+/// One item. `type` is `committee`, `matter` or `choice`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "type", rename_all = "snake_case")]
+pub enum AgendaItem {
+    /// The election of a committee 业主委员会, or of some of its members.
+    Committee(CommitteeItem),
+    /// 同意, 反对, 弃权.
+    Matter(AgendaMatter),
+    /// One of several offers, 都不同意 or 弃权.
+    Choice(ChoiceItem),
+}
+
+/// A matter (民法典 278). The majority follows from the subject.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct AgendaMatter {
+    /// Which of the nine. The committee means a recall 罢免.
+    pub subject: Subject,
+    /// The question as the ballot prints it.
+    pub title: String,
+    /// The full text, or empty.
+    pub text: String,
+    /// What it costs, in fen.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub amount: Option<u64>,
+    /// Its documents.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub annexes: Vec<Annex>,
+}
+
+impl Agenda {
+    /// Reads the exact bytes of a `package.json`, which must be canonical and valid by itself. [`Agenda::check_rules`] checks it
+    /// under a rule set.
+    pub fn parse(bytes: &[u8]) -> Result<Self, AgendaFault> {
+        check_length(bytes)?;
+        let agenda: Self = from_jcs(bytes)?;
+        agenda.check()?;
+        Ok(agenda)
+    }
+
+    /// The bytes. Refuses a package that is not valid by itself.
+    pub fn to_bytes(&self) -> Result<Vec<u8>, AgendaFault> {
+        self.check()?;
+        let bytes = to_jcs(self)?;
+        check_length(&bytes)?;
+        Ok(bytes)
+    }
+
+    /// SHA-256 of the bytes, as the notice of the meeting prints it.
+    pub fn digest(&self) -> Result<Digest, AgendaFault> {
+        Ok(Digest::of(&self.to_bytes()?))
+    }
+
+    /// SHA-256 of the candidates as published ([`candidates_digest`]); `None` without an election.
+    pub fn candidates_digest(&self) -> Result<Option<Digest>, JsonFault> {
+        let elections: Vec<&[Candidate]> = self.elections().map(|(_, item)| item.candidates.as_slice()).collect();
+        if elections.is_empty() { Ok(None) } else { candidates_digest(&elections).map(Some) }
+    }
+
+    /// Checks the package by itself.
+    pub fn check(&self) -> Result<(), AgendaFault> {
+        check::alone(self, check::Stage::Whole)
+    }
+
+    /// Checks a package that is still being written: refuses everything that adding items, candidates and offers could not make
+    /// valid under this rule set.
+    pub fn check_draft(&self, rules: &RuleSet) -> Result<(), AgendaFault> {
+        check::alone(self, check::Stage::Draft)?;
+        check::rules(self, rules)
+    }
+
+    /// Checks the package under a rule set.
+    pub fn check_rules(&self, rules: &RuleSet) -> Result<(), AgendaFault> {
+        check::rules(self, rules)
+    }
+
+    /// Refuses a number of seats that this rule set allows only on smaller estates; `households`:
+    /// [`crate::roll::MaskedRoll::households`].
+    pub fn check_households(&self, rules: &RuleSet, households: usize) -> Result<(), AgendaFault> {
+        check::households(self, rules, households)
+    }
+
+    /// Whether a committee, or some of its members, are elected.
+    pub fn has_election(&self) -> bool {
+        self.elections().next().is_some()
+    }
+
+    /// Returns every contradiction between the package and the rule set, opening and election of its record. `Opening::faults`
+    /// checks that the election names the opening.
+    pub fn faults(&self, opening: &Opening, rules: &RuleSet, election: &Parameters) -> Vec<AgendaFault> {
+        check::record(self, opening, rules, election)
+    }
+
+    /// The lowest version that can say all of this.
+    pub fn least_version(&self) -> u32 {
+        if self.find_newer_field().is_some() { 2 } else { 1 }
+    }
+
+    /// Whether the owners of this unit decide.
+    pub fn covers(&self, unit: &UnitAddress) -> bool {
+        extent_covers(&self.extent, unit)
+    }
+
+    /// The annexes of the poll, then those of each item and its offers. One file may stand in several places.
+    pub fn all_annexes(&self) -> impl Iterator<Item = &Annex> {
+        self.annexes.iter().chain(self.items.iter().flat_map(AgendaItem::annexes))
+    }
+
+    /// The same as a [`Package`]; `None` unless version 1 can say it.
+    pub fn to_package(&self) -> Option<Package> {
+        let Self { version, community, title, text, items, rules, roll, .. } = self.clone();
+        let items = items.iter().map(AgendaItem::to_item).collect::<Option<_>>()?;
+        (self.least_version() == 1).then_some(Package { version, community, title, text, items, rules, roll })
+    }
+
+    /// The elections with their positions among the items.
+    pub(super) fn elections(&self) -> impl Iterator<Item = (usize, &CommitteeItem)> {
+        self.items.iter().enumerate().filter_map(|(index, item)| match item {
+            AgendaItem::Committee(election) => Some((index, election)),
+            AgendaItem::Matter(_) | AgendaItem::Choice(_) => None,
+        })
+    }
+
+    /// The path of the first field that version 1 does not have.
+    pub(super) fn find_newer_field(&self) -> Option<String> {
+        let own =
+            [("extent", !self.extent.is_empty()), ("annexes", !self.annexes.is_empty()), ("follows", self.follows.is_some())];
+        let of_item = |(index, item): (usize, &AgendaItem)| Some(format!("items[{index}].{}", item.find_newer_field()?));
+        find_used(own).map(str::to_owned).or_else(|| self.items.iter().enumerate().find_map(of_item))
+    }
+}
+
+impl AgendaItem {
+    /// The question as the ballot prints it.
+    pub fn title(&self) -> &str {
+        match self {
+            Self::Committee(item) => &item.title,
+            Self::Matter(item) => &item.title,
+            Self::Choice(item) => &item.title,
+        }
+    }
+
+    /// The full text, or empty.
+    pub fn text(&self) -> &str {
+        match self {
+            Self::Committee(item) => &item.text,
+            Self::Matter(item) => &item.text,
+            Self::Choice(item) => &item.text,
+        }
+    }
+
+    /// Which of the nine.
+    pub const fn subject(&self) -> Subject {
+        match self {
+            Self::Committee(_) => Subject::Committee,
+            Self::Matter(item) => item.subject,
+            Self::Choice(item) => item.subject,
+        }
+    }
+
+    /// Its own annexes, then those of its offers.
+    pub fn annexes(&self) -> Vec<&Annex> {
+        match self {
+            Self::Committee(_) => Vec::new(),
+            Self::Matter(item) => item.annexes.iter().collect(),
+            Self::Choice(item) => item.annexes.iter().chain(item.offers.iter().flat_map(|offer| &offer.annexes)).collect(),
+        }
+    }
+
+    /// The same as an [`Item`]; `None` unless version 1 can say it.
+    pub fn to_item(&self) -> Option<Item> {
+        match self.clone() {
+            Self::Committee(election) => Some(Item::Committee(election)),
+            Self::Matter(AgendaMatter { subject, title, text, .. }) if self.find_newer_field().is_none() => {
+                Some(Item::Matter(MatterItem { subject, title, text }))
+            }
+            Self::Matter(_) | Self::Choice(_) => None,
+        }
+    }
+
+    fn find_newer_field(&self) -> Option<&'static str> {
+        match self {
+            Self::Committee(_) => None,
+            Self::Matter(AgendaMatter { subject, amount, annexes, .. }) => find_used([
+                ("amount", amount.is_some()),
+                ("annexes", !annexes.is_empty()),
+                ("subject", *subject == Subject::Committee),
+            ]),
+            Self::Choice(_) => Some("type"),
+        }
+    }
+}
+
+fn find_used(fields: [(&'static str, bool); 3]) -> Option<&'static str> {
+    fields.into_iter().find_map(|(name, is_used)| is_used.then_some(name))
+}
+
+pub(super) fn check_length(bytes: &[u8]) -> Result<(), AgendaFault> {
+    if bytes.len() > MAX_BYTES { Err(AgendaFault::at(".", PackageProblem::TooLong(MAX_BYTES))) } else { Ok(()) }
+}
+
+impl From<Package> for Agenda {
+    fn from(Package { version, community, title, text, items, rules, roll }: Package) -> Self {
+        let items = items.into_iter().map(AgendaItem::from).collect();
+        Self { version, community, title, text, items, rules, roll, extent: Vec::new(), annexes: Vec::new(), follows: None }
+    }
+}
+
+impl From<&Package> for Agenda {
+    fn from(package: &Package) -> Self {
+        package.clone().into()
+    }
+}
+
+impl From<Item> for AgendaItem {
+    fn from(item: Item) -> Self {
+        match item {
+            Item::Committee(election) => Self::Committee(election),
+            Item::Matter(MatterItem { subject, title, text }) => {
+                Self::Matter(AgendaMatter { subject, title, text, amount: None, annexes: Vec::new() })
+            }
+        }
+    }
+}

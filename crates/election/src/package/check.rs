@@ -1,0 +1,259 @@
+//! Checks a package: by itself, under a rule set, and against an election and its opening.
+
+use yepiao_crypto::hash::Digest;
+
+use super::item::{Candidate, CommitteeItem, CommitteeVote, Scope};
+use super::{Agenda, AgendaFault, AgendaItem, check_additions};
+use crate::json::JsonFault;
+use crate::log::opening::Opening;
+use crate::parameters::{MAX_BALLOT, Parameters};
+use crate::rules::RuleSet;
+use crate::text::{TextFault, check_line, check_text};
+
+/// Items of a poll at most. A ballot is answered one question a screen.
+const MAX_ITEMS: usize = 50;
+/// Candidates of an election at most.
+const MAX_CANDIDATES: usize = 500;
+/// Characters of a title.
+pub(super) const TITLE: usize = 200;
+/// Characters of a name.
+pub(super) const NAME: usize = 60;
+/// Characters of a candidate's text.
+const STATEMENT: usize = 5_000;
+/// Characters of an item's full text.
+const TEXT: usize = 200_000;
+
+/// Why bytes are not a valid package, or not the package of this poll.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum PackageFault {
+    /// Not the canonical JSON of a package.
+    #[error("{0}")]
+    Json(#[from] JsonFault),
+    /// A value that is not allowed.
+    #[error("{path}: {problem}")]
+    At {
+        /// Where, e.g. `items[0].candidates[2].name`; `.` is the whole.
+        path: String,
+        /// The fault.
+        problem: PackageProblem,
+    },
+}
+
+/// The fault of a value.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum PackageProblem {
+    /// A version that this program, or this type, cannot read.
+    #[error("version {0} is not known")]
+    Version(u32),
+    /// Too many bytes.
+    #[error("more than {0} bytes")]
+    TooLong(usize),
+    /// A text that must not be printed.
+    #[error("{0}")]
+    Text(#[from] TextFault),
+    /// Nothing is asked, or too much.
+    #[error("{count} entries, 1 to {most} are allowed")]
+    Count {
+        /// How many.
+        count: usize,
+        /// At most.
+        most: usize,
+    },
+    /// Two items with the same title: their totals could be mistaken for one another.
+    #[error("the same as entry {0}")]
+    SameAs(usize),
+    /// The election of a committee is an item of its own kind.
+    #[error("a matter cannot be the election of a committee")]
+    CommitteeAsMatter,
+    /// No seats.
+    #[error("no seats")]
+    NoSeats,
+    /// More ciphertexts and proofs than a ballot may have.
+    #[error("a ballot of this size cannot be cast")]
+    BallotTooLarge,
+    /// Another rule set.
+    #[error("not the digest of the rule set")]
+    OtherRules,
+    /// A number of seats that the rule set does not have.
+    #[error("{0} seats are not allowed: odd, and within the rule set's bounds (指导规则 31)")]
+    Seats(u16),
+    /// A small committee for an estate that is not small.
+    #[error("{seats} seats are allowed up to {most} households, the roll has {households}")]
+    NotSmall {
+        /// Asked for.
+        seats: u16,
+        /// Households of the roll.
+        households: usize,
+        /// Of an estate that may have so few seats.
+        most: u16,
+    },
+    /// More alternates than the rule set has.
+    #[error("{given} alternates, the rule set allows {most}")]
+    Alternates {
+        /// Asked for.
+        given: u16,
+        /// Allowed.
+        most: usize,
+    },
+    /// Another form of the vote than the rule set's.
+    #[error("the rule set asks for candidates in another way")]
+    OtherVote,
+    /// The election asks something else.
+    #[error("question {0} of the election is not the one announced")]
+    Question(usize),
+    /// The election or the opening says something else.
+    #[error("the {0} says something else")]
+    Differs(&'static str),
+}
+
+/// Whether a package is still being written.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Stage {
+    /// Being written: it may lack items, candidates and offers.
+    Draft,
+    /// To be announced.
+    Whole,
+}
+
+/// The package alone.
+pub(super) fn alone(package: &Agenda, stage: Stage) -> Result<(), AgendaFault> {
+    check_additions::version(package)?;
+    line("community", &package.community, NAME)?;
+    line("title", &package.title, TITLE)?;
+    text("text", &package.text, TEXT)?;
+    if stage == Stage::Whole || !package.items.is_empty() {
+        count("items", package.items.len(), MAX_ITEMS)?;
+    }
+    for (index, item) in package.items.iter().enumerate() {
+        let at = |field: &str| format!("items[{index}].{field}");
+        line(&at("title"), item.title(), TITLE)?;
+        text(&at("text"), item.text(), TEXT)?;
+        if let Some(first) = package.items.iter().take(index).position(|other| other.title() == item.title()) {
+            return Err(AgendaFault::at(at("title"), PackageProblem::SameAs(first)));
+        }
+        match item {
+            AgendaItem::Committee(item) => committee(index, item, stage)?,
+            AgendaItem::Matter(item) => check_additions::matter(index, item)?,
+            AgendaItem::Choice(item) => check_additions::choice(index, item, stage)?,
+        }
+    }
+    check_additions::poll(package)?;
+    let questions = package.questions();
+    let sizes = questions.iter().map(|q| u64::try_from(q.ciphertexts()).unwrap_or(u64::MAX).saturating_add(q.overall_branches()));
+    if sizes.fold(0, u64::saturating_add) > MAX_BALLOT {
+        return Err(AgendaFault::at("items", PackageProblem::BallotTooLarge));
+    }
+    Ok(())
+}
+
+fn committee(index: usize, item: &CommitteeItem, stage: Stage) -> Result<(), AgendaFault> {
+    let at = |field: &str| format!("items[{index}].{field}");
+    if item.seats == 0 {
+        return Err(AgendaFault::at(at("seats"), PackageProblem::NoSeats));
+    }
+    if stage == Stage::Whole || !item.candidates.is_empty() {
+        count(&at("candidates"), item.candidates.len(), MAX_CANDIDATES)?;
+    }
+    for (number, candidate) in item.candidates.iter().enumerate() {
+        let at = |field: &str| format!("items[{index}].candidates[{number}].{field}");
+        let Candidate { name, building, age_band, political_status, occupation, resume, plans, photo: _ } = candidate;
+        line(&at("name"), name, NAME)?;
+        line(&at("building"), building, NAME)?;
+        line(&at("age_band"), age_band, NAME)?;
+        for (field, value) in [("political_status", political_status), ("occupation", occupation)] {
+            value.iter().try_for_each(|value| line(&at(field), value, NAME))?;
+        }
+        text(&at("resume"), resume, STATEMENT)?;
+        text(&at("plans"), plans, STATEMENT)?;
+    }
+    // Same name and same building: the ballot could not tell them apart.
+    distinct(item.labels().into_iter(), |number| at(&format!("candidates[{number}].name")))
+}
+
+/// The package under the rules of its place.
+pub(super) fn rules(package: &Agenda, set: &RuleSet) -> Result<(), AgendaFault> {
+    if package.rules != set.digest() {
+        return Err(AgendaFault::at("rules", PackageProblem::OtherRules));
+    }
+    let (seats, rules) = (set.rules().seats.value, set.rules());
+    for (index, item) in package.elections() {
+        let at = |field: &str| format!("items[{index}].{field}");
+        let odd = item.seats.rem_euclid(2) == 1;
+        let allowed = match item.scope {
+            // `households` checks with the roll whether the estate is small enough.
+            Scope::Whole => (seats.min..=seats.max).contains(&item.seats) && odd || item.seats == seats.small_seats,
+            Scope::Vacancies => item.seats <= seats.max,
+        };
+        if !allowed {
+            return Err(AgendaFault::at(at("seats"), PackageProblem::Seats(item.seats)));
+        }
+        let most = rules.alternates.value.most(usize::from(item.seats));
+        if usize::from(item.alternates) > most {
+            return Err(AgendaFault::at(at("alternates"), PackageProblem::Alternates { given: item.alternates, most }));
+        }
+        if item.vote != CommitteeVote::from(rules.candidate_vote.value) {
+            return Err(AgendaFault::at(at("vote"), PackageProblem::OtherVote));
+        }
+    }
+    Ok(())
+}
+
+/// Checks the seats for an estate with so many households: small estates may have fewer seats.
+pub(super) fn households(package: &Agenda, set: &RuleSet, households: usize) -> Result<(), AgendaFault> {
+    let seats = set.rules().seats.value;
+    let most = seats.small_households;
+    for (index, item) in package.elections() {
+        let CommitteeItem { scope: Scope::Whole, seats: asked, .. } = *item else { continue };
+        if asked < seats.min && households > usize::from(most) {
+            let fault = PackageProblem::NotSmall { seats: asked, households, most };
+            return Err(AgendaFault::at(format!("items[{index}].seats"), fault));
+        }
+    }
+    Ok(())
+}
+
+/// Returns every contradiction between the package and the rest of its record.
+pub(super) fn record(package: &Agenda, opening: &Opening, set: &RuleSet, election: &Parameters) -> Vec<AgendaFault> {
+    let mut faults: Vec<AgendaFault> = rules(package, set).err().into_iter().collect();
+    let digest = package.to_bytes().map(|bytes| Digest::of(&bytes));
+    let named = [
+        (".", digest == Ok(opening.package), "opening"),
+        ("rules", opening.rules == package.rules, "opening"),
+        ("roll", opening.roll == package.roll, "opening"),
+        ("title", election.name == package.title, "election"),
+        ("text", election.description == package.text, "election"),
+    ];
+    let differs =
+        |(path, same, other): (&str, bool, &'static str)| (!same).then(|| AgendaFault::at(path, PackageProblem::Differs(other)));
+    faults.extend(named.into_iter().filter_map(differs));
+    let asked = package.questions();
+    let longest = asked.len().max(election.questions.len());
+    if let Some(question) = (0..longest).find(|at| asked.get(*at) != election.questions.get(*at)) {
+        faults.push(AgendaFault::at("items", PackageProblem::Question(question)));
+    }
+    faults
+}
+
+/// Refuses the first value that an earlier one repeats. `path` names the value at a position.
+pub(super) fn distinct<T: PartialEq>(values: impl Iterator<Item = T>, path: impl Fn(usize) -> String) -> Result<(), AgendaFault> {
+    let mut earlier = Vec::new();
+    for value in values {
+        if let Some(first) = earlier.iter().position(|other| *other == value) {
+            return Err(AgendaFault::at(path(earlier.len()), PackageProblem::SameAs(first)));
+        }
+        earlier.push(value);
+    }
+    Ok(())
+}
+
+pub(super) fn count(path: &str, count: usize, most: usize) -> Result<(), AgendaFault> {
+    if (1..=most).contains(&count) { Ok(()) } else { Err(AgendaFault::at(path, PackageProblem::Count { count, most })) }
+}
+
+pub(super) fn line(path: &str, value: &str, most: usize) -> Result<(), AgendaFault> {
+    check_line(value, most).map_err(|fault| AgendaFault::at(path, PackageProblem::Text(fault)))
+}
+
+pub(super) fn text(path: &str, value: &str, most: usize) -> Result<(), AgendaFault> {
+    check_text(value, most).map_err(|fault| AgendaFault::at(path, PackageProblem::Text(fault)))
+}

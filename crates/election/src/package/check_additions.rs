@@ -1,0 +1,98 @@
+//! Checks what version 2 adds to a package.
+
+use super::ask::NONE_ABSTAIN;
+use super::check::{NAME, Stage, TITLE, count, distinct, line, text};
+use super::{Agenda, AgendaFault, AgendaMatter, AgendaProblem, Annex, ChoiceItem, Offer, PackageProblem, may_have_extent};
+use crate::outcome::Subject;
+use crate::parameters::is_uuid;
+
+/// Offers of a choice at most.
+const MAX_OFFERS: usize = 9;
+/// Columns of a choice at most.
+const MAX_COLUMNS: usize = 8;
+/// Characters of a cell.
+const CELL: usize = 1_000;
+/// Annexes in one list at most.
+const MAX_ANNEXES: usize = 20;
+/// Parts of an extent at most.
+const MAX_PARTS: usize = 200;
+/// Fen at most.
+const MAX_AMOUNT: u64 = 1_000_000_000_000;
+
+/// Checks that the version is the lowest that can say the package.
+pub(super) fn version(agenda: &Agenda) -> Result<(), AgendaFault> {
+    match (agenda.version, agenda.find_newer_field()) {
+        (1, None) | (2, Some(_)) => Ok(()),
+        (1, Some(path)) if path.ends_with(".subject") => Err(AgendaFault::at(path, PackageProblem::CommitteeAsMatter)),
+        (1, Some(path)) => Err(AgendaFault::at(path, AgendaProblem::NeedsVersion2)),
+        (2, None) => Err(AgendaFault::at("version", AgendaProblem::NeedlessVersion2)),
+        (other, _) => Err(AgendaFault::at("version", PackageProblem::Version(other))),
+    }
+}
+
+/// Checks extent, annexes and `follows` of the whole poll.
+pub(super) fn poll(agenda: &Agenda) -> Result<(), AgendaFault> {
+    at_most("extent", agenda.extent.len(), MAX_PARTS)?;
+    for (index, part) in agenda.extent.iter().enumerate() {
+        line(&format!("extent[{index}].building"), &part.building, NAME)?;
+        part.stair.iter().try_for_each(|stair| line(&format!("extent[{index}].stair"), stair, NAME))?;
+        let is_apart = !agenda.extent.iter().take(index).any(|earlier| earlier.overlaps(part));
+        ensure(is_apart, &format!("extent[{index}]"), AgendaProblem::Overlap)?;
+    }
+    let is_allowed = agenda.extent.is_empty() || agenda.items.iter().all(|item| may_have_extent(item.subject()));
+    ensure(is_allowed, "extent", AgendaProblem::WholeEstateOnly)?;
+    annexes("annexes", &agenda.annexes)?;
+    ensure(agenda.follows.as_deref().is_none_or(|uuid| is_uuid(uuid) && uuid.len() <= NAME), "follows", AgendaProblem::Follows)
+}
+
+pub(super) fn matter(index: usize, item: &AgendaMatter) -> Result<(), AgendaFault> {
+    amount(&format!("items[{index}].amount"), item.amount)?;
+    annexes(&format!("items[{index}].annexes"), &item.annexes)
+}
+
+pub(super) fn choice(index: usize, item: &ChoiceItem, stage: Stage) -> Result<(), AgendaFault> {
+    let at = |field: &str| format!("items[{index}].{field}");
+    ensure(item.subject != Subject::Committee, &at("subject"), AgendaProblem::CommitteeAsChoice)?;
+    annexes(&at("annexes"), &item.annexes)?;
+    at_most(&at("columns"), item.columns.len(), MAX_COLUMNS)?;
+    let column_at = |number: usize| at(&format!("columns[{number}]"));
+    item.columns.iter().enumerate().try_for_each(|(number, column)| line(&column_at(number), column, NAME))?;
+    distinct(item.columns.iter(), column_at)?;
+    let least = if stage == Stage::Whole { 2 } else { 0 };
+    ensure((least..=MAX_OFFERS).contains(&item.offers.len()), &at("offers"), AgendaProblem::Offers)?;
+    for (number, entry) in item.offers.iter().enumerate() {
+        offer(&at(&format!("offers[{number}]")), entry, item.columns.len())?;
+    }
+    distinct(item.offers.iter().map(|entry| &entry.name), |number| at(&format!("offers[{number}].name")))
+}
+
+fn offer(path: &str, offer: &Offer, columns: usize) -> Result<(), AgendaFault> {
+    let at = |field: &str| format!("{path}.{field}");
+    line(&at("name"), &offer.name, NAME)?;
+    ensure(!NONE_ABSTAIN.contains(&offer.name.as_str()), &at("name"), AgendaProblem::ReservedName)?;
+    ensure(offer.cells.len() == columns, &at("cells"), AgendaProblem::Cells)?;
+    offer.cells.iter().enumerate().try_for_each(|(number, cell)| text(&at(&format!("cells[{number}]")), cell, CELL))?;
+    amount(&at("amount"), offer.amount)?;
+    annexes(&at("annexes"), &offer.annexes)
+}
+
+fn annexes(path: &str, annexes: &[Annex]) -> Result<(), AgendaFault> {
+    at_most(path, annexes.len(), MAX_ANNEXES)?;
+    for (number, annex) in annexes.iter().enumerate() {
+        line(&format!("{path}[{number}].title"), &annex.title, TITLE)?;
+        ensure(annex.bytes > 0, &format!("{path}[{number}].bytes"), AgendaProblem::EmptyAnnex)?;
+    }
+    distinct(annexes.iter().map(|annex| annex.sha256), |number| format!("{path}[{number}].sha256"))
+}
+
+fn amount(path: &str, amount: Option<u64>) -> Result<(), AgendaFault> {
+    ensure(amount.is_none_or(|fen| (1..=MAX_AMOUNT).contains(&fen)), path, AgendaProblem::Amount)
+}
+
+fn at_most(path: &str, entries: usize, most: usize) -> Result<(), AgendaFault> {
+    if entries == 0 { Ok(()) } else { count(path, entries, most) }
+}
+
+fn ensure(holds: bool, path: &str, problem: AgendaProblem) -> Result<(), AgendaFault> {
+    if holds { Ok(()) } else { Err(AgendaFault::at(path, problem)) }
+}

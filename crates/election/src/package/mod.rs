@@ -1,0 +1,135 @@
+//! The announced package: the exact items, texts and candidates that will be voted on.
+//!
+//! `package.json` is canonical JSON (RFC 8785) of the items, their texts, the candidates in their published order, and the
+//! digests of rule set and roll. It has no dates and no keys: an extension changes no item, and trustees may make their keys up
+//! to the opening. The notice of the meeting and the opening have its SHA-256 (protocol.md Part I section 4), so the items
+//! announced fifteen days before are the ones on the ballot (物业管理条例 14; nothing else may be voted on). [`ask`] makes the
+//! questions from it.
+//!
+//! [`Agenda`] is a package of either version and has all the rules. [`Package`] is version 1 alone, and converts into it.
+
+mod agenda;
+pub mod ask;
+mod check;
+mod check_additions;
+mod extent;
+mod item;
+mod offer;
+mod problem;
+mod warning;
+mod words;
+
+#[cfg(test)]
+mod tests;
+
+pub use agenda::{Agenda, AgendaItem, AgendaMatter};
+// Released under this name.
+#[doc(hidden)]
+pub use check::PackageProblem as Problem;
+pub use check::{PackageFault, PackageProblem};
+pub use extent::{Part, extent_covers, extent_label, may_have_extent};
+pub use item::{Candidate, CommitteeItem, CommitteeVote, Item, MatterItem, Scope};
+pub use offer::{Annex, ChoiceItem, Offer};
+pub use problem::{AgendaFault, AgendaProblem};
+use serde::{Deserialize, Serialize};
+pub use warning::{Warning, agenda_warnings, warnings};
+use yepiao_crypto::hash::Digest;
+
+use crate::jcs::{from_jcs, to_jcs};
+use crate::json::JsonFault;
+use crate::log::opening::Opening;
+use crate::parameters::Parameters;
+use crate::rules::RuleSet;
+
+/// Bytes of a `package.json` at most.
+pub const MAX_BYTES: usize = 4 << 20;
+
+/// `package.json` of version 1.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Package {
+    /// Version of this form: 1.
+    pub version: u32,
+    /// Name of the community 小区.
+    pub community: String,
+    /// Title of the poll; the election's `name`.
+    pub title: String,
+    /// What it is about, or empty; the election's `description`.
+    pub text: String,
+    /// What is asked, in this order.
+    pub items: Vec<Item>,
+    /// SHA-256 of `rules.toml`.
+    pub rules: Digest,
+    /// `SHA-256(salt ‖ canonical full roll)`, as in the opening.
+    pub roll: Digest,
+}
+
+impl Package {
+    /// Reads the exact bytes of a `package.json`, which must be canonical and valid by itself. [`Package::check_rules`] checks
+    /// it under a rule set.
+    pub fn parse(bytes: &[u8]) -> Result<Self, PackageFault> {
+        agenda::check_length(bytes)?;
+        let package: Self = from_jcs(bytes)?;
+        package.check()?;
+        Ok(package)
+    }
+
+    /// The bytes. Refuses a package that is not valid by itself.
+    pub fn to_bytes(&self) -> Result<Vec<u8>, PackageFault> {
+        Ok(self.to_agenda()?.to_bytes()?)
+    }
+
+    /// SHA-256 of the bytes, as the notice of the meeting prints it.
+    pub fn digest(&self) -> Result<Digest, PackageFault> {
+        Ok(Digest::of(&self.to_bytes()?))
+    }
+
+    /// SHA-256 of the candidates as published ([`candidates_digest`]); `None` without an election.
+    pub fn candidates_digest(&self) -> Result<Option<Digest>, JsonFault> {
+        Agenda::from(self).candidates_digest()
+    }
+
+    /// Checks the package by itself.
+    pub fn check(&self) -> Result<(), PackageFault> {
+        Ok(self.to_agenda()?.check()?)
+    }
+
+    /// Checks a package that is still being written: refuses everything that adding items and candidates could not make valid
+    /// under this rule set.
+    pub fn check_draft(&self, rules: &RuleSet) -> Result<(), PackageFault> {
+        Ok(self.to_agenda()?.check_draft(rules)?)
+    }
+
+    /// Checks the package under a rule set.
+    pub fn check_rules(&self, rules: &RuleSet) -> Result<(), PackageFault> {
+        Ok(Agenda::from(self).check_rules(rules)?)
+    }
+
+    /// Refuses a number of seats that this rule set allows only on smaller estates; `households`:
+    /// [`crate::roll::MaskedRoll::households`].
+    pub fn check_households(&self, rules: &RuleSet, households: usize) -> Result<(), PackageFault> {
+        Ok(Agenda::from(self).check_households(rules, households)?)
+    }
+
+    /// Whether a committee, or some of its members, are elected.
+    pub fn has_election(&self) -> bool {
+        self.items.iter().any(|item| matches!(item, Item::Committee(_)))
+    }
+
+    /// Returns every contradiction between the package and the rule set, opening and election of its record. `Opening::faults`
+    /// checks that the election names the opening.
+    pub fn faults(&self, opening: &Opening, rules: &RuleSet, election: &Parameters) -> Vec<PackageFault> {
+        Agenda::from(self).faults(opening, rules, election).into_iter().map(PackageFault::from).collect()
+    }
+
+    /// The same as an [`Agenda`], which alone may have another version than 1.
+    fn to_agenda(&self) -> Result<Agenda, AgendaFault> {
+        if self.version == 1 { Ok(self.into()) } else { Err(AgendaFault::at("version", PackageProblem::Version(self.version))) }
+    }
+}
+
+/// SHA-256 of the canonical JSON of the candidates, in their order, one list for each election. 候选人公示 shows it, so that
+/// everybody can see that the package has the same candidates.
+pub fn candidates_digest(elections: &[&[Candidate]]) -> Result<Digest, JsonFault> {
+    Ok(Digest::of(&to_jcs(&elections)?))
+}

@@ -1,0 +1,171 @@
+//! Signs the closing statement, and decrypts a trustee's shares of both tallies.
+
+use rand_core::CryptoRng;
+use serde::{Deserialize, Serialize};
+use yepiao_crypto::elgamal::Ciphertext;
+use yepiao_crypto::group::{Point, Scalar};
+use zeroize::Zeroizing;
+
+use super::{Custody, KeyFault, LockFault, Secret};
+use crate::json::{self, JsonFault};
+use crate::log::closing::{Closing, ClosingFault, ClosingSignature, Statement};
+use crate::record::ToDecrypt;
+use crate::strong::{self, Decryption, StrongFault, StrongProof};
+use crate::tally::{PartialDecryption, ShareFault, check_share, make_share};
+use crate::trustees::{Group, Trustees};
+
+/// A trustee's signature as it is sent: canonical JSON, fields in this order.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SignedStatement {
+    /// By the trustee whose number it bears.
+    pub signature: ClosingSignature,
+    /// C.
+    pub statement: String,
+}
+
+/// A trustee's part of the decryption as it is sent: canonical JSON, fields in this order. One file, so that the shares of both
+/// archives and the strong proof arrive together or not at all.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Contribution {
+    /// C.
+    pub statement: String,
+    /// The trustee's number, from 1.
+    pub owner: usize,
+    /// The share of `people.bel`.
+    pub people: PartialDecryption,
+    /// The share of `area.bel`.
+    pub area: PartialDecryption,
+    /// The strong proof for both shares: `strong/<owner>.json`.
+    pub strong: StrongProof,
+}
+
+/// Why a trustee's key does not sign or decrypt, or a contribution is refused.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum DecryptFault {
+    /// The key cannot be used.
+    #[error("{0}")]
+    Key(#[from] KeyFault),
+    /// The key is locked to something else.
+    #[error("{0}")]
+    Lock(#[from] LockFault),
+    /// The key was not locked to this statement.
+    #[error("the key was not locked to this statement before")]
+    NotLocked,
+    /// No trustee of this poll has the key.
+    #[error("this key is not one of this poll's trustees'")]
+    NotATrustee,
+    /// The trustees' signatures do not suffice.
+    #[error("{}", .0.iter().map(ToString::to_string).collect::<Vec<_>>().join("; "))]
+    Closing(Vec<ClosingFault>),
+    /// The text is not of its form.
+    #[error("{0}")]
+    Json(#[from] JsonFault),
+    /// Of another statement.
+    #[error("made for another statement")]
+    OtherStatement,
+    /// A share does not hold.
+    #[error("{0}")]
+    Share(#[from] ShareFault),
+    /// The strong proof does not hold.
+    #[error("{0}")]
+    Strong(#[from] StrongFault),
+}
+
+impl Custody {
+    /// The trustee's number in this poll.
+    ///
+    /// A key has only the role that it was made for. A member of a joint key is found at its place in the joint key that it
+    /// helped to make, never as a Single trustee, who could decrypt alone what was agreed to need several.
+    pub fn owner(&self, trustees: &Trustees) -> Result<usize, DecryptFault> {
+        let x = self.key()?;
+        let key = Some(Point::generator_times(&x));
+        let has = |number: &usize| trustees.owner(*number).is_some_and(|owner| owner.key == key);
+        let place = |group: &Group| match (&self.secret, *group) {
+            (Secret::Single(_), Group::Single(number)) => Some(number),
+            (Secret::Member(seat), Group::Pedersen { first, size, threshold }) => {
+                let listed = trustees.owners().iter().skip(first.checked_sub(1)?).take(size).map(|owner| owner.key);
+                seat.is_of(threshold, listed).then(|| first.saturating_add(seat.index()).saturating_sub(1))
+            }
+            _ => None,
+        };
+        trustees.groups().iter().filter_map(place).find(has).ok_or(DecryptFault::NotATrustee)
+    }
+
+    /// Signs a statement. The key must be locked to it, and the lock stored.
+    pub fn sign<R: CryptoRng + ?Sized>(&self, what: &ToDecrypt, rng: &mut R) -> Result<SignedStatement, DecryptFault> {
+        let x = self.key_locked_to(&what.statement)?;
+        let number = u32::try_from(self.owner(&what.trustees)?).map_err(|_| DecryptFault::NotATrustee)?;
+        let signature = what.statement.sign(number, &x, &Zeroizing::new(Scalar::random(rng)));
+        Ok(SignedStatement { signature, statement: what.statement.to_string() })
+    }
+
+    /// Decrypts the shares of both tallies in a statement that enough trustees signed. The key must be locked to it, and the
+    /// lock stored. Returns the bytes to send; store the custody before sending them. A second call returns the same bytes.
+    pub fn decrypt<R: CryptoRng + ?Sized>(
+        &mut self,
+        what: &ToDecrypt,
+        closing: &Closing,
+        rng: &mut R,
+    ) -> Result<Vec<u8>, DecryptFault> {
+        let x = self.key_locked_to(&what.statement)?;
+        let owner = self.owner(&what.trustees)?;
+        let faults = closing.faults(&what.trustees, &what.statement);
+        if !faults.is_empty() {
+            return Err(DecryptFault::Closing(faults));
+        }
+        if let Some(given) = &self.given {
+            return Ok(given.clone().into_bytes());
+        }
+        let [people, area] = &what.tallies;
+        let phi = what.election.phi();
+        let mut share = |tally: &[Vec<Ciphertext>]| make_share(phi, &x, tally, rng);
+        let (people, area) = (share(people), share(area));
+        let strong = decryption(what, owner, Point::generator_times(&x), [&people, &area]).prove(&x, rng)?;
+        let statement = what.statement.to_string();
+        let contribution = Contribution { statement, owner, people, area, strong };
+        // Checked before it is returned, as every recipient will check it.
+        contribution.check(what)?;
+        let bytes = json::to_canonical(&contribution)?;
+        self.given = Some(String::from_utf8_lossy(&bytes).into_owned());
+        Ok(bytes)
+    }
+
+    fn key_locked_to(&self, statement: &Statement) -> Result<Zeroizing<Scalar>, DecryptFault> {
+        let locked = self.lock.as_ref().is_some_and(|lock| lock.phi == statement.phi && lock.statement == statement.digest());
+        if locked { Ok(self.key()?) } else { Err(DecryptFault::NotLocked) }
+    }
+}
+
+impl Contribution {
+    /// Reads the bytes that a trustee sent.
+    pub fn parse(bytes: &[u8]) -> Result<Self, DecryptFault> {
+        Ok(json::from_canonical(bytes)?)
+    }
+
+    /// Checks that it decrypts these two tallies: both shares with their version-1 proofs, and the strong proof.
+    pub fn check(&self, what: &ToDecrypt) -> Result<(), DecryptFault> {
+        if self.statement != what.statement.to_string() {
+            return Err(DecryptFault::OtherStatement);
+        }
+        let key = what.trustees.owner(self.owner).and_then(|owner| owner.key).ok_or(DecryptFault::NotATrustee)?;
+        let [people, area] = &what.tallies;
+        for (tally, share) in [(people, &self.people), (area, &self.area)] {
+            check_share(what.election.phi(), &key, tally, share)?;
+        }
+        let proof = json::to_canonical(&self.strong)?;
+        Ok(decryption(what, self.owner, key, [&self.people, &self.area]).verify(&proof)?)
+    }
+}
+
+fn decryption<'a>(what: &'a ToDecrypt, owner: usize, key: Point, [people, area]: [&'a PartialDecryption; 2]) -> Decryption<'a> {
+    let [people_tally, area_tally] = &what.tallies;
+    Decryption {
+        phi: what.election.phi(),
+        owner,
+        key,
+        people: strong::Side { event: what.statement.people, tally: people_tally, share: people },
+        area: strong::Side { event: what.statement.area, tally: area_tally, share: area },
+    }
+}

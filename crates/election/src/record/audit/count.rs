@@ -1,0 +1,152 @@
+//! Checks what came after the voting: the trustees' signatures and proofs, the outcome, the certificate.
+
+use std::collections::BTreeSet;
+use std::io::{Read, Seek};
+
+use yepiao_crypto::group::Encoding;
+
+use super::{Setup, Sides, Work};
+use crate::audit::{AuditedArchive, Totals};
+use crate::certificate::{CertificateFault, Decision, Sources};
+use crate::channels::turnout::Participation;
+use crate::count::Count;
+use crate::exposure::{ByChannel, ChannelTotals};
+use crate::log::closing::{Closing, Statement};
+use crate::log::replay::History;
+use crate::paper::Sheet;
+use crate::record::check::RecordCheck;
+use crate::record::fault::RecordFault;
+use crate::record::files::{self, CERTIFICATE, CLOSING, PEOPLE};
+use crate::strike::Strike;
+use crate::strong::{self, Decryption};
+use crate::tally::ElectionResult;
+
+impl<R: Read + Seek + Send> Work<'_, R> {
+    /// Checks `closing.json`, which the trustees signed.
+    pub(super) fn closing(&mut self, statement: Option<&Statement>, sides: &Sides) -> Option<Closing> {
+        let closing = self.parse(RecordCheck::Closing, CLOSING, Closing::parse)?;
+        let faults = closing.faults(&sides.people.facts.trustees, statement?);
+        self.findings.examine(RecordCheck::Closing, closing.signatures.len());
+        faults.into_iter().for_each(|fault| self.fail(RecordCheck::Closing, CLOSING, fault));
+        Some(closing)
+    }
+
+    /// Checks the strong proof of every trustee who published a share.
+    pub(super) fn strong(&mut self, sides: &Sides) {
+        let (people, area) = (&sides.people.facts, &sides.area.facts);
+        let stored: BTreeSet<usize> = self.files.keys().filter_map(|name| files::strong_owner(name)).collect();
+        let sharers = people.shares.keys().chain(area.shares.keys()).copied();
+        for owner in sharers.chain(stored).collect::<BTreeSet<_>>() {
+            self.findings.examine(RecordCheck::Strong, 1);
+            let file = files::strong(owner);
+            let (first, second) = match (people.shares.get(&owner), area.shares.get(&owner)) {
+                (Some(first), Some(second)) => (first, second),
+                (None, None) => {
+                    self.fail(RecordCheck::Strong, &file, RecordFault::NoShare(owner));
+                    continue;
+                }
+                _ => {
+                    self.fail(RecordCheck::Strong, PEOPLE, RecordFault::OneShare(owner));
+                    continue;
+                }
+            };
+            let Some(bytes) = self.files.get(&file) else {
+                self.fail(RecordCheck::Strong, &file, RecordFault::Missing);
+                continue;
+            };
+            let key = people.trustees.owner(owner).and_then(|trustee| trustee.key);
+            let (Some(election), Some(key), Some(hp), Some(ha)) = (&people.election, key, people.tally_event, area.tally_event)
+            else {
+                continue;
+            };
+            let decryption = Decryption {
+                phi: election.phi(),
+                owner,
+                key,
+                people: strong::Side { event: hp, tally: &people.tally, share: first },
+                area: strong::Side { event: ha, tally: &area.tally, share: second },
+            };
+            if let Err(fault) = decryption.verify(bytes) {
+                self.findings.fail(RecordCheck::Strong, &file, RecordFault::Strong { owner, fault });
+            }
+        }
+    }
+
+    /// Computes the outcome from the totals and checks that the certificate says the same. Returns the expected certificate.
+    pub(super) fn outcome(
+        &mut self,
+        setup: &Setup,
+        history: Option<&History>,
+        sides: &Sides,
+        paper: Option<&Sheet>,
+        participation: Option<Participation>,
+        strikes: &[Strike],
+    ) -> Option<Decision> {
+        let bytes = self.files.get(CERTIFICATE)?;
+        let (opening, rules, package) = (setup.opening.as_ref()?, setup.rules.as_ref()?, setup.package.as_ref()?);
+        let (people, area) = (result(&sides.people)?, result(&sides.area)?);
+        let certified = self.digests.iter().filter(|(name, _)| files::is_certified(name));
+        let sources = Sources {
+            opening,
+            election: sides.people.facts.election.as_ref()?,
+            rules,
+            roll: setup.roll.as_ref()?.totals,
+            participation: participation?,
+            people: &people,
+            area: &area,
+            paper: paper?,
+            history: history?,
+            files: certified.map(|(name, digest)| (name.clone(), *digest)).collect(),
+        };
+        self.findings.examine(RecordCheck::Outcome, package.items.len());
+        let expected = match Decision::of(sources, package, strikes) {
+            Ok(expected) => expected,
+            Err(fault) => {
+                self.findings.fail(RecordCheck::Outcome, PEOPLE, fault);
+                return None;
+            }
+        };
+        self.findings.examine(RecordCheck::Certificate, 1);
+        for fault in expected.faults(bytes, &opening.keys.certificate) {
+            self.findings.fail(concerns(&fault), CERTIFICATE, fault);
+        }
+        Some(expected)
+    }
+}
+
+/// The totals of each channel with the areas of its voters, as far as the record has them.
+pub(super) fn channel_totals(
+    history: Option<&History>,
+    sides: &Sides,
+    sheet: Option<&Sheet>,
+) -> Option<ByChannel<ChannelTotals>> {
+    let (history, questions) = (history?, &sides.people.facts.election.as_ref()?.parameters().questions);
+    let area_of = |credential: &Encoding| Some(sides.area.facts.credentials.find(credential)?.1.weight);
+    let electronic = result(&sides.people).zip(result(&sides.area)).map(|(people, area)| {
+        let areas = history.counting().filter_map(|ballot| area_of(&ballot.credential)).collect();
+        ChannelTotals::from_ballots(areas, questions, &people, &area)
+    });
+    let paper = sheet.map(|sheet| {
+        let areas = history.papers.iter().filter_map(|paper| area_of(&paper.credential)).collect();
+        ChannelTotals::from_papers(areas, questions, &sheet.questions)
+    });
+    Some(ByChannel { electronic, paper })
+}
+
+/// The decrypted totals of one archive.
+fn result(side: &AuditedArchive) -> Option<ElectionResult> {
+    let Some(Totals::Published(rows)) = &side.report.totals else { return None };
+    Some(ElectionResult { result: rows.iter().map(|row| row.iter().map(|number| Count(*number)).collect()).collect() })
+}
+
+/// The check that a fault of the certificate belongs to: a wrong outcome, or a certificate of something else.
+fn concerns(fault: &CertificateFault) -> RecordCheck {
+    match fault {
+        CertificateFault::Differs(difference) => {
+            let outcome = ["extent", "items", "participation", "roll"].iter().any(|field| difference.path.starts_with(field));
+            if outcome { RecordCheck::Outcome } else { RecordCheck::Certificate }
+        }
+        CertificateFault::NotCounted | CertificateFault::Roll | CertificateFault::Decide(_) => RecordCheck::Outcome,
+        CertificateFault::Jws(_) | CertificateFault::Json(_) => RecordCheck::Certificate,
+    }
+}

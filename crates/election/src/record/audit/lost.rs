@@ -1,0 +1,50 @@
+//! Checks `lost-receipts.json`: receipts of ballots that the log lost (protocol.md Part I, 6).
+
+use std::collections::HashSet;
+use std::io::{Read, Seek};
+
+use yepiao_crypto::hash::Digest;
+
+use super::{Setup, Sides, Work};
+use crate::jcs::from_jcs;
+use crate::json::JsonFault;
+use crate::log::leaf::Entry;
+use crate::log::loss::LostVotes;
+use crate::log::note::Note;
+use crate::log::receipt::Receipt;
+use crate::log::replay::History;
+use crate::record::check::RecordCheck;
+use crate::record::files::LOST_RECEIPTS;
+use crate::weight::Weight;
+
+impl<R: Read + Seek + Send> Work<'_, R> {
+    /// Returns what the receipts prove; `None` without the file, or if it has a fault.
+    pub(super) fn check_lost_receipts(&mut self, setup: &Setup, history: Option<&History>, sides: &Sides) -> Option<LostVotes> {
+        let texts = self.parse(RecordCheck::Log, LOST_RECEIPTS, from_jcs::<Vec<String>>)?;
+        let (key, history) = (setup.opening.as_ref()?.receipt_key().ok()?, history?);
+        let (_, phi) = history.opening.as_ref()?;
+        self.findings.examine(RecordCheck::Log, texts.len());
+        let mut last_notice = 0;
+        let mut voters = HashSet::new();
+        for (at, text) in texts.iter().enumerate() {
+            let notice = self.notices.find(&Digest::of(text.as_bytes())).filter(|notice| *notice > last_notice);
+            let receipt = Note::parse(text.as_bytes()).ok().and_then(|note| Receipt::open(&note, &key, phi).ok());
+            let lost = receipt.filter(|receipt| receipt.agrees_with(&history.leaf_hashes).is_err());
+            let (Some(notice), Some(Entry::Ballot { credential, .. })) = (notice, lost.map(|receipt| receipt.leaf.entry)) else {
+                let reason = "not the receipt of a lost ballot that the log names next".into();
+                self.fail(RecordCheck::Log, LOST_RECEIPTS, JsonFault::Shape { path: format!("[{at}]"), reason });
+                return None;
+            };
+            last_notice = notice;
+            voters.insert(credential);
+        }
+        for voted in
+            history.counting().map(|ballot| &ballot.credential).chain(history.papers.iter().map(|paper| &paper.credential))
+        {
+            voters.remove(voted);
+        }
+        let listed = voters.iter().filter_map(|voter| sides.area.facts.credentials.find(voter));
+        let uncounted = Weight::sum(listed.map(|(_, entry)| Weight { people: 1, area: entry.weight }))?;
+        Some(LostVotes { receipts: texts.len(), uncounted })
+    }
+}

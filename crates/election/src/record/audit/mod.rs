@@ -1,0 +1,405 @@
+//! Runs all checks on a record. [`audit`] names them in their order.
+//!
+//! Every check runs, whatever the others found. If its material is missing, it is reported as impossible and the record is not
+//! valid. The long files are read piece by piece: the log, both archives side by side (a ballot is checked once for both), then
+//! the logged ballots, from which both archives are rebuilt and compared. Besides the memory of the archives' audits
+//! ([`crate::audit`]) some 400 bytes a ballot are kept.
+
+mod count;
+mod envelopes;
+mod lost;
+mod rebuild;
+mod setup;
+pub(super) mod streams;
+mod strikes;
+mod votes;
+
+use std::collections::BTreeMap;
+use std::io::{Read, Seek};
+
+use streams::MaybeStream;
+use strikes::Notices;
+use yepiao_crypto::elgamal::Ciphertext;
+use yepiao_crypto::hash::Digest;
+
+use super::check::RecordCheck;
+use super::fault::{RecordFault, Side};
+use super::files::{self, CERTIFICATE, CLOSING, MANIFEST};
+use super::manifest::{Manifest, ManifestFault};
+use super::reader::Record;
+use super::remarks::{RecordFacts, Remarks};
+use super::report::{LogCounts, RecordFindings, RecordReport, RecordStage};
+use crate::audit::{AuditedArchive, Progress, Stage, audit_pair};
+use crate::certificate::{CountedItem, Decision};
+use crate::envelope::EnvelopeNote;
+use crate::exposure::{ByChannel, ChannelTotals};
+use crate::log::closing::{Closing, Statement};
+use crate::log::leaf::State;
+use crate::log::loss::{Loss, LostVotes};
+use crate::log::opening::Opening;
+use crate::log::replay::{History, LoggedBallot};
+use crate::log::stage::Stage as LogStage;
+use crate::package::Agenda;
+use crate::parameters::Election;
+use crate::roll::MaskedRoll;
+use crate::rules::RuleSet;
+use crate::strike::Strike;
+use crate::trustees::Trustees;
+
+/// The result of an audit, with what a trustee's program needs next.
+pub struct AuditedRecord {
+    /// Check by check.
+    pub report: RecordReport,
+    /// What was announced, if it can be read.
+    pub agenda: Option<Agenda>,
+    /// The expected certificate, recomputed from the totals.
+    pub decision: Option<Decision>,
+    /// The tallies to sign and decrypt. `None` unless the record has no fault.
+    pub decryption: Option<ToDecrypt>,
+    /// The hashes of the log's leaves, as far as the log could be read: for checkpoints and receipts kept elsewhere.
+    pub leaf_hashes: Vec<Digest>,
+    /// How far the log has got, to check entries that were added later.
+    pub(super) log_stage: Option<LogStage>,
+    /// Every ballot of the log, and whether it counts, by ascending leaf: for receipts.
+    pub ballots: Vec<LoggedBallot>,
+    /// The candidates struck off after the announcement.
+    pub strikes: Vec<Strike>,
+    /// The envelopes that did not come the usual way.
+    pub envelopes: Vec<EnvelopeNote>,
+    /// What the log says that it lost when the service was restored from a backup.
+    pub losses: Vec<Loss>,
+    /// The lost ballots whose receipts were handed in.
+    pub lost_votes: Option<LostVotes>,
+    /// What the totals of a valid record are made of, to count the choices that they show.
+    #[doc(hidden)]
+    pub totals: ByChannel<ChannelTotals>,
+}
+
+impl AuditedRecord {
+    /// The ballot that a receipt is about, by its leaf.
+    pub fn ballot(&self, index: u64) -> Option<&LoggedBallot> {
+        self.ballots.binary_search_by_key(&index, |ballot| ballot.index).ok().and_then(|at| self.ballots.get(at))
+    }
+}
+
+/// The tallies that trustees agree on and decrypt, with everything needed for it. All of it was recomputed.
+pub struct ToDecrypt {
+    /// The opening.
+    pub opening: Opening,
+    /// The election.
+    pub election: Election,
+    /// The trustees.
+    pub trustees: Trustees,
+    /// The trustees' JSON, exact bytes.
+    pub trustees_json: Vec<u8>,
+    /// C.
+    pub statement: Statement,
+    /// Both encrypted tallies, people first.
+    pub tallies: [Vec<Vec<Ciphertext>>; 2],
+    /// The signed closing statement, if there is one.
+    pub closing: Option<Closing>,
+}
+
+/// Audits a record. `progress` is told how many bytes were read, of about [`Record::size`].
+pub fn audit<R: Read + Seek + Send>(record: &Record<R>, progress: &mut dyn FnMut(Progress)) -> AuditedRecord {
+    let mut work = Work {
+        record,
+        findings: RecordFindings::default(),
+        digests: BTreeMap::new(),
+        files: BTreeMap::new(),
+        read: 0,
+        losses: Vec::new(),
+        notices: Notices::default(),
+    };
+    work.container();
+    work.load();
+    let setup = work.setup();
+    let history = work.log(&setup);
+    progress(Progress { bytes: work.read, ballots: 0 });
+
+    let mut streams = [Side::People, Side::Area].map(|side| MaybeStream(record.stream(side.file())));
+    let before = work.read;
+    let [people_stream, area_stream] = &mut streams;
+    let [people, area] = audit_pair(people_stream, area_stream, &mut |now| {
+        progress(Progress { bytes: before.saturating_add(now.bytes), ballots: now.ballots });
+    });
+    for (side, stream) in [Side::People, Side::Area].into_iter().zip(streams) {
+        work.finish(side.file(), stream);
+    }
+    let sides = Sides { people, area };
+
+    work.opening(&setup, &sides);
+    work.pair(&sides);
+    work.listed(history.as_ref(), &sides);
+    work.rebuild(history.as_ref(), &sides, progress);
+    let lost_votes = work.check_lost_receipts(&setup, history.as_ref(), &sides);
+    AuditedRecord { lost_votes, ..work.close(setup, history, sides) }
+}
+
+/// Both archives.
+struct Sides {
+    people: AuditedArchive,
+    area: AuditedArchive,
+}
+
+impl Sides {
+    fn each(&self) -> [(Side, &AuditedArchive); 2] {
+        [(Side::People, &self.people), (Side::Area, &self.area)]
+    }
+
+    /// The later stage of the two.
+    fn stage(&self) -> Stage {
+        self.people.report.stage.max(self.area.report.stage)
+    }
+}
+
+/// The files that were fixed before the voting, as far as they could be read.
+struct Setup {
+    opening: Option<Opening>,
+    rules: Option<RuleSet>,
+    package: Option<Agenda>,
+    roll: Option<MaskedRoll>,
+}
+
+/// An audit at work.
+struct Work<'r, R> {
+    record: &'r Record<R>,
+    findings: RecordFindings,
+    /// Of every file read to its end.
+    digests: BTreeMap<String, Digest>,
+    /// The files that are read as a whole.
+    files: BTreeMap<String, Vec<u8>>,
+    /// The notices of the log.
+    notices: Notices,
+    /// Bytes read so far.
+    read: u64,
+    /// What the log says that it lost.
+    losses: Vec<Loss>,
+}
+
+impl<R: Read + Seek + Send> Work<'_, R> {
+    fn fail(&mut self, check: RecordCheck, file: &str, fault: impl Into<RecordFault>) {
+        self.findings.fail(check, file, fault);
+    }
+
+    /// Checks the structure of the zip. Faults in a file's bytes are found when it is read.
+    fn container(&mut self) {
+        let container = self.record.container();
+        self.findings.examine(RecordCheck::Container, container.names().count());
+        for fault in container.faults() {
+            self.findings.fail(RecordCheck::Container, "", fault.clone());
+        }
+    }
+
+    /// Reads the files that are read as a whole.
+    fn load(&mut self) {
+        let names: Vec<&str> = self.record.container().names().filter(|name| !files::is_long(name)).collect();
+        for name in names {
+            match self.record.file(name) {
+                Ok(Some(file)) => {
+                    self.read = self.read.saturating_add(u64::try_from(file.bytes.len()).unwrap_or(u64::MAX));
+                    self.digests.insert(name.to_owned(), file.digest);
+                    self.files.insert(name.to_owned(), file.bytes);
+                    if let Some(fault) = file.fault {
+                        self.fail(RecordCheck::Container, name, fault);
+                    }
+                }
+                Ok(None) => {}
+                Err(error) => self.fail(RecordCheck::Container, name, RecordFault::Read(error.to_string())),
+            }
+        }
+    }
+
+    /// Reads a long file to its end, and notes its digest and what is wrong with it.
+    fn finish(&mut self, name: &str, stream: MaybeStream<'_, R>) {
+        let Some(stream) = stream.0 else { return };
+        self.read = self.read.saturating_add(self.record.container().size(name).unwrap_or_default());
+        match stream.finish() {
+            Ok((digest, fault)) => {
+                self.digests.insert(name.to_owned(), digest);
+                if let Some(fault) = fault {
+                    self.fail(RecordCheck::Container, name, fault);
+                }
+            }
+            Err(error) => self.fail(RecordCheck::Container, name, RecordFault::Read(error.to_string())),
+        }
+    }
+
+    fn file(&self, name: &str) -> Option<&[u8]> {
+        self.files.get(name).map(Vec::as_slice)
+    }
+
+    /// Parses a file; a fault in it is reported under `check`. The caller decides whether the check passed.
+    fn parse<T, F: Into<RecordFault>>(
+        &mut self,
+        check: RecordCheck,
+        name: &str,
+        parse: impl FnOnce(&[u8]) -> Result<T, F>,
+    ) -> Option<T> {
+        let bytes = self.files.get(name)?;
+        parse(bytes).map_err(|fault| self.findings.fail(check, name, fault)).ok()
+    }
+
+    /// Checks the manifest against the files.
+    fn manifest(&mut self) {
+        let Some(manifest) = self.parse(RecordCheck::Manifest, MANIFEST, Manifest::parse) else { return };
+        self.findings.examine(RecordCheck::Manifest, manifest.files.len());
+        let container = self.record.container();
+        for (name, digest) in &manifest.files {
+            if !container.lists(name) || name == MANIFEST {
+                self.findings.fail(RecordCheck::Manifest, MANIFEST, ManifestFault::Missing(name.clone()));
+            } else if self.digests.get(name) != Some(digest) {
+                self.findings.fail(RecordCheck::Manifest, name, ManifestFault::Digest);
+            }
+        }
+        for name in container.names().filter(|name| *name != MANIFEST && !manifest.files.contains_key(*name)) {
+            self.findings.fail(RecordCheck::Manifest, name, ManifestFault::Unnamed);
+        }
+    }
+
+    /// The stage of the poll.
+    fn stage(&self, history: Option<&History>, sides: &Sides) -> RecordStage {
+        let there = |name: &str| self.record.container().lists(name);
+        let strong = self.files.keys().any(|name| files::strong_owner(name).is_some());
+        match sides.stage() {
+            _ if history.is_some_and(|history| history.cancelled.is_some()) => RecordStage::Cancelled,
+            // If the log says that the poll was counted, leaving files out does not take it back.
+            _ if history.is_some_and(|history| history.states.iter().any(|(_, state)| *state >= State::Counted)) => {
+                RecordStage::Counted
+            }
+            Stage::Result => RecordStage::Counted,
+            _ if there(CERTIFICATE) => RecordStage::Counted,
+            Stage::Decrypting => RecordStage::Decrypting,
+            _ if strong => RecordStage::Decrypting,
+            _ if there(CLOSING) => RecordStage::Signed,
+            _ => RecordStage::Closed,
+        }
+    }
+
+    /// Checks that the files of the stage are all there, and no others. `counted`: the log has the sheet of the paper ballots,
+    /// or must have it.
+    fn complete(&mut self, stage: RecordStage, counted: bool) {
+        let later = [(CLOSING, RecordStage::Signed), (CERTIFICATE, RecordStage::Counted)];
+        self.findings.examine(RecordCheck::Files, self.record.container().names().count());
+        let container = self.record.container();
+        for name in files::ALWAYS {
+            match (container.lists(name), counted || name != files::PAPER) {
+                (false, true) => self.findings.fail(RecordCheck::Files, name, RecordFault::Missing),
+                (true, false) => self.findings.fail(RecordCheck::Files, name, RecordFault::Extra),
+                _ => {}
+            }
+        }
+        for (name, from) in later {
+            match (container.lists(name), stage >= from) {
+                (false, true) => self.findings.fail(RecordCheck::Files, name, RecordFault::Missing),
+                (true, false) => self.findings.fail(RecordCheck::Files, name, RecordFault::Extra),
+                _ => {}
+            }
+        }
+    }
+
+    /// The checks that need everything, and the report.
+    fn close(mut self, setup: Setup, history: Option<History>, sides: Sides) -> AuditedRecord {
+        let stage = self.stage(history.as_ref(), &sides);
+        let counted = history.as_ref().is_none_or(|history| history.cancelled.is_none() || history.sheet.is_some());
+        self.complete(stage, counted);
+        self.manifest();
+        if let Some(index) = history.as_ref().and_then(|history| history.cancelled.as_ref()).map(|cancelled| cancelled.index)
+            && (sides.stage() > Stage::Tallied || self.record.container().lists(CLOSING))
+        {
+            self.fail(RecordCheck::Log, files::LOG, RecordFault::Cancelled(index));
+        }
+        let paper = self.paper(&setup, history.as_ref(), &sides);
+        let (lines, participation) = self.channels(&setup, history.as_ref(), &sides);
+        let statement = statement(history.as_ref(), &sides);
+        let closing = self.closing(statement.as_ref(), &sides);
+        self.strong(&sides);
+        let strikes = self.strikes(&setup, history.as_ref());
+        let envelopes = self.envelopes(&setup, history.as_ref());
+        let outcome = self.outcome(&setup, history.as_ref(), &sides, paper.as_ref(), participation, &strikes);
+        let cosigned = self.checkpoint(&setup, history.as_ref());
+        let remarks = match (&history, &setup.rules) {
+            // The remarks depend on the rule set.
+            (Some(history), Some(rules)) => Remarks::of(&RecordFacts {
+                areas: &sides.area.facts.credentials,
+                history,
+                opening: setup.opening.as_ref(),
+                roll: setup.roll.as_ref().map(|roll| roll.totals),
+                cosigned: &cosigned,
+                lines: &lines,
+                rules: rules.rules(),
+                items: &setup.package.as_ref().map_or_else(Vec::new, |package| CountedItem::list(package, rules.rules())),
+                participation,
+                outcome: outcome.as_ref(),
+                strikes: &strikes,
+            }),
+            _ => Remarks::default(),
+        };
+
+        let checks = self.findings.close(|check| match check {
+            RecordCheck::Paper => counted,
+            RecordCheck::Closing => stage >= RecordStage::Signed,
+            RecordCheck::Strong => stage >= RecordStage::Decrypting,
+            RecordCheck::Outcome | RecordCheck::Certificate => stage >= RecordStage::Counted,
+            _ => true,
+        });
+        let totals = count::channel_totals(history.as_ref(), &sides, paper.as_ref());
+        let Sides { people, area } = sides;
+        let history = history.unwrap_or_default();
+        let count = |items: usize| u64::try_from(items).unwrap_or(u64::MAX);
+        let log = LogCounts {
+            leaves: count(history.leaf_hashes.len()),
+            ballots: count(history.ballots.len()),
+            counting: count(history.counting().count()),
+            papers: count(history.papers.len()),
+        };
+        let report = RecordReport {
+            checks,
+            archives: [people.report, area.report],
+            stage,
+            opening: setup.opening.clone(),
+            log,
+            voids: history.voids,
+            cancelled: history.cancelled,
+            participation,
+            outcome: outcome.as_ref().and_then(Decision::to_certificate),
+            remarks,
+            statement: statement.clone(),
+            digests: self.digests,
+            cosigned,
+        };
+        let decryption = match (report.is_valid(), setup.opening, people.facts.election, statement) {
+            (true, Some(opening), Some(election), Some(statement)) => Some(ToDecrypt {
+                opening,
+                election,
+                trustees: people.facts.trustees,
+                trustees_json: people.facts.setup.trustees,
+                statement,
+                tallies: [people.facts.tally, area.facts.tally],
+                closing,
+            }),
+            _ => None,
+        };
+        AuditedRecord {
+            totals: totals.filter(|_| report.is_valid()).unwrap_or(ByChannel::UNKNOWN),
+            report,
+            agenda: setup.package,
+            decision: outcome,
+            decryption,
+            leaf_hashes: history.leaf_hashes,
+            log_stage: history.stage,
+            ballots: history.ballots,
+            losses: self.losses,
+            lost_votes: None,
+            strikes,
+            envelopes,
+        }
+    }
+}
+
+/// Computes the statement that the trustees must sign.
+fn statement(history: Option<&History>, sides: &Sides) -> Option<Statement> {
+    let phi = sides.people.facts.election.as_ref()?.phi();
+    let sheet = history?.sheet.as_ref()?;
+    Some(Statement::new(phi, sheet, [sides.people.facts.tally_event?, sides.area.facts.tally_event?]))
+}

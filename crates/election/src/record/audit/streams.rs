@@ -1,0 +1,95 @@
+//! Reads long files line by line, or compares them with what is written.
+
+use std::io::{self, BufRead, BufReader, Read, Seek, Write};
+
+use crate::record::reader::Stream;
+
+/// The most bytes of a leaf: the reason of a decision is the longest thing in one.
+pub(in crate::record) const MAX_LEAF: u64 = 1 << 16;
+/// The fewest: index, nonce, time and type alone have more. Millions of shorter lines would only fill the memory.
+pub(in crate::record) const MIN_LEAF: usize = 64;
+
+/// A file that may be missing. It then reads as empty; another check reports that it is missing.
+pub(in crate::record) struct MaybeStream<'r, R>(pub(in crate::record) Option<Stream<'r, R>>);
+
+impl<R: Read + Seek> Read for MaybeStream<'_, R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        self.0.as_mut().map_or(Ok(0), |stream| stream.read(buffer))
+    }
+}
+
+/// Lines that each end with a line feed.
+pub(in crate::record) struct Lines<'r, R> {
+    input: BufReader<MaybeStream<'r, R>>,
+    /// The most bytes of a line.
+    limit: u64,
+}
+
+/// A line is too long, or the last one has no line feed; what follows is not read.
+pub(in crate::record) struct BadLine;
+
+impl<'r, R: Read + Seek> Lines<'r, R> {
+    pub(in crate::record) fn new(stream: MaybeStream<'r, R>, limit: u64) -> Self {
+        Self { input: BufReader::new(stream), limit }
+    }
+
+    /// The next line without its line feed. If the input fails, this returns the end; finishing the stream reports the failure.
+    pub(in crate::record) fn next(&mut self) -> Option<Result<Vec<u8>, BadLine>> {
+        let mut line = Vec::new();
+        let count = (&mut self.input).take(self.limit.saturating_add(1)).read_until(b'\n', &mut line).unwrap_or_default();
+        if count == 0 {
+            return None;
+        }
+        Some(if line.pop() == Some(b'\n') { Ok(line) } else { Err(BadLine) })
+    }
+
+    pub(in crate::record) fn into_stream(self) -> MaybeStream<'r, R> {
+        self.input.into_inner()
+    }
+}
+
+/// A writer that compares what is written with a file.
+pub(in crate::record) struct Compare<'r, R> {
+    original: MaybeStream<'r, R>,
+    /// Bytes found equal.
+    same: u64,
+    /// Whether a byte was not, or the file ended.
+    differs: bool,
+    buffer: Vec<u8>,
+}
+
+impl<'r, R: Read + Seek> Compare<'r, R> {
+    pub(in crate::record) const fn new(original: MaybeStream<'r, R>) -> Self {
+        Self { original, same: 0, differs: false, buffer: Vec::new() }
+    }
+
+    /// The first byte that is not the file's, if there is one. The file may go on.
+    pub(in crate::record) fn difference(&self) -> Option<u64> {
+        self.differs.then_some(self.same)
+    }
+
+    /// As [`Self::difference`], but the file must end as well.
+    pub(in crate::record) fn whole_difference(mut self) -> io::Result<Option<u64>> {
+        let more = !self.differs && self.original.read(&mut [0])? > 0;
+        Ok((self.differs || more).then_some(self.same))
+    }
+}
+
+impl<R: Read + Seek> Write for Compare<'_, R> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        if self.differs {
+            return Ok(bytes.len());
+        }
+        let wanted = u64::try_from(bytes.len()).unwrap_or(u64::MAX);
+        self.buffer.clear();
+        (&mut self.original).take(wanted).read_to_end(&mut self.buffer)?;
+        let same = bytes.iter().zip(&self.buffer).take_while(|(a, b)| a == b).count();
+        self.same = self.same.saturating_add(u64::try_from(same).unwrap_or(u64::MAX));
+        self.differs = same < bytes.len();
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}

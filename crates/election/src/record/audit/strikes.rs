@@ -1,0 +1,80 @@
+//! Checks `strikes.jsonl`: the candidates who were struck off after the announcement.
+
+use std::collections::HashMap;
+use std::io::{Read, Seek};
+
+use yepiao_crypto::hash::Digest;
+
+use super::{Setup, Work};
+use crate::json::JsonFault;
+use crate::log::leaf::{Entry, Leaf};
+use crate::log::replay::History;
+use crate::package::{Agenda, AgendaItem};
+use crate::record::check::RecordCheck;
+use crate::record::files::STRIKES;
+use crate::strike::{self, Strike};
+
+/// The `notice` entries of a log: the leaf of each digest, the first if there are several.
+#[derive(Default)]
+pub(super) struct Notices(HashMap<Digest, u64>);
+
+impl Notices {
+    /// Returns the leaf of a digest.
+    pub(super) fn find(&self, digest: &Digest) -> Option<u64> {
+        self.0.get(digest).copied()
+    }
+
+    /// Notes a leaf if it is a notice.
+    pub(super) fn read(&mut self, leaf: &[u8]) {
+        // Ballots are by far the most: they are not parsed a second time.
+        const TYPE: &[u8] = br#""type":"notice""#;
+        if leaf.windows(TYPE.len()).any(|part| part == TYPE)
+            && let Ok(Leaf { index, entry: Entry::Notice { sha256 }, .. }) = Leaf::parse(leaf)
+        {
+            self.0.entry(sha256).or_insert(index);
+        }
+    }
+}
+
+impl<R: Read + Seek + Send> Work<'_, R> {
+    /// Returns the strikes of the record.
+    pub(super) fn strikes(&mut self, setup: &Setup, history: Option<&History>) -> Vec<Strike> {
+        let Some(strikes) = self.parse(RecordCheck::Log, STRIKES, strike::parse) else { return Vec::new() };
+        self.findings.examine(RecordCheck::Log, strikes.len());
+        let (Some(opening), Some(package), Some(history)) = (&setup.opening, &setup.package, history) else { return strikes };
+        let whole = u64::try_from(history.leaf_hashes.len()).unwrap_or(u64::MAX);
+        let until = history.sheet.as_ref().map_or(whole, |sheet| sheet.size);
+        for fault in faults(&strikes, &opening.uuid, package, |digest| self.notices.find(digest).is_some_and(|at| at < until)) {
+            self.fail(RecordCheck::Log, STRIKES, fault);
+        }
+        strikes
+    }
+}
+
+/// Returns the first fault of each strike. `logged`: whether the log has its digest in time.
+fn faults(strikes: &[Strike], uuid: &str, package: &Agenda, logged: impl Fn(&Digest) -> bool) -> Vec<JsonFault> {
+    let shape = |path: String, reason: &str| JsonFault::Shape { path, reason: reason.into() };
+    if strikes.is_empty() {
+        return vec![shape(".".into(), "nobody was struck off")];
+    }
+    let wrong = |(at, strike): (usize, &Strike)| {
+        let line = at.saturating_add(1);
+        let label = match package.items.get(strike.item) {
+            Some(AgendaItem::Committee(election)) => election.labels().into_iter().nth(strike.candidate),
+            _ => None,
+        };
+        let place = (strike.item, strike.candidate);
+        if strike.uuid != uuid {
+            Some(shape(format!("line {line}.uuid"), "another poll"))
+        } else if label.as_ref() != Some(&strike.name) {
+            Some(shape(format!("line {line}.name"), "not the candidate announced at this place"))
+        } else if strikes.iter().take(at).any(|other| (other.item, other.candidate) == place) {
+            Some(shape(format!("line {line}.candidate"), "struck off before"))
+        } else if !strike.digest().is_ok_and(|digest| logged(&digest)) {
+            Some(shape(format!("line {line}"), "not in the log before the sheet of the paper ballots"))
+        } else {
+            None
+        }
+    };
+    strikes.iter().enumerate().filter_map(wrong).collect()
+}

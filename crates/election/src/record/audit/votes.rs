@@ -1,0 +1,217 @@
+//! Checks the log, and what follows from it for the two archives, the paper sheet and participation.
+
+use std::collections::HashSet;
+use std::io::{Read, Seek};
+
+use yepiao_crypto::group::Encoding;
+
+use super::streams::{Lines, MAX_LEAF, MIN_LEAF, MaybeStream};
+use super::{Setup, Sides, Work};
+use crate::channels;
+use crate::channels::line::Line;
+use crate::channels::turnout::{Participation, paper_voters};
+use crate::credential::Credential;
+use crate::log::checkpoint::Checkpoint;
+use crate::log::leaf::{Entry, Leaf};
+use crate::log::loss::Loss;
+use crate::log::note::Note;
+use crate::log::replay::{History, Replay};
+use crate::log::rules::Rules;
+use crate::paper::{self, Sheet};
+use crate::record::check::RecordCheck;
+use crate::record::fault::RecordFault;
+use crate::record::files::{AREA, CHANNELS, CHECKPOINT, LOG, LOSSES, PAPER, TURNOUT};
+
+/// After this many wrong leaves no more are read, because each fault is kept in memory.
+const MAX_WRONG: usize = 1000;
+
+impl<R: Read + Seek + Send> Work<'_, R> {
+    /// Replays the log. `None` without a readable rule set.
+    pub(super) fn log(&mut self, setup: &Setup) -> Option<History> {
+        let stream = MaybeStream(Some(self.record.stream(LOG)?));
+        let (Some(opening), Some(rules)) = (&setup.opening, &setup.rules) else {
+            self.finish(LOG, stream);
+            return None;
+        };
+        let mut losses = self.parse(RecordCheck::Log, LOSSES, Loss::parse_all).unwrap_or_default();
+        let mut lines = Lines::new(stream, MAX_LEAF);
+        let mut replay = Replay::new(Rules::of(rules.rules(), opening.closing));
+        for number in 1.. {
+            match lines.next() {
+                None => break,
+                Some(Ok(line)) if line.len() >= MIN_LEAF && replay.faults() < MAX_WRONG => {
+                    replay.read(&line);
+                    self.notices.read(&line);
+                    let (said, others) = losses.into_iter().partition(|loss| says(&line, loss));
+                    self.losses.extend::<Vec<Loss>>(said);
+                    losses = others;
+                }
+                Some(_) => {
+                    self.fail(RecordCheck::Log, LOG, RecordFault::Line(number));
+                    break;
+                }
+            }
+        }
+        self.finish(LOG, lines.into_stream());
+        // Only what the log says itself is an explanation for anybody.
+        for _ in losses {
+            self.fail(RecordCheck::Log, LOSSES, RecordFault::Extra);
+        }
+        let mut history = replay.finish();
+        self.findings.examine(RecordCheck::Log, history.leaf_hashes.len());
+        for fault in std::mem::take(&mut history.faults) {
+            self.fail(RecordCheck::Log, LOG, fault);
+        }
+        if history.timestamp().is_none() {
+            self.fail(RecordCheck::Log, LOG, RecordFault::NotClosed);
+        }
+        // If a poll is cancelled before its count, the envelopes stay sealed.
+        if history.sheet.is_none() && history.cancelled.is_none() {
+            self.fail(RecordCheck::Log, LOG, RecordFault::NoSheet);
+        }
+        let named = history.opening.as_ref().map(|(digest, _)| *digest);
+        if named.is_none() || named != opening.digest().ok() {
+            self.fail(RecordCheck::Log, LOG, RecordFault::OtherOpening);
+        }
+        Some(history)
+    }
+
+    /// Checks that the log is of this election and names only listed credentials.
+    pub(super) fn listed(&mut self, history: Option<&History>, sides: &Sides) {
+        let Some(history) = history else { return };
+        let (election, credentials) = (&sides.people.facts.election, &sides.people.facts.credentials);
+        let phi = history.opening.as_ref().map(|(_, phi)| phi.as_str());
+        if election.as_ref().is_some_and(|election| phi.is_some_and(|phi| phi != election.phi())) {
+            self.fail(RecordCheck::Log, LOG, RecordFault::OtherOpening);
+        }
+        if credentials.entries().is_empty() {
+            return;
+        }
+        let voted = history.ballots.iter().map(|ballot| (ballot.index, ballot.credential));
+        let papers = history.papers.iter().map(|paper| (paper.index, paper.credential));
+        for (index, credential) in voted.chain(papers) {
+            if credentials.find(&credential).is_none() {
+                self.fail(RecordCheck::Log, LOG, RecordFault::NotListed(index));
+            }
+        }
+    }
+
+    /// Checks the signed head of the log; returns the cosigners who signed it too.
+    pub(super) fn checkpoint(&mut self, setup: &Setup, history: Option<&History>) -> Vec<String> {
+        let (Some(bytes), Some(opening), Some(history)) = (self.file(CHECKPOINT), &setup.opening, history) else {
+            return Vec::new();
+        };
+        let (Ok(key), Ok(cosigners)) = (opening.log_key(), opening.cosigner_keys()) else { return Vec::new() };
+        let opened = Note::parse(bytes).map_err(Into::into).and_then(|note| Checkpoint::open(&note, &key, &cosigners));
+        self.findings.examine(RecordCheck::Checkpoint, 1);
+        let (checkpoint, signed) = match opened {
+            Ok(opened) => opened,
+            Err(fault) => {
+                self.fail(RecordCheck::Checkpoint, CHECKPOINT, fault);
+                return Vec::new();
+            }
+        };
+        let (size, length) = (checkpoint.size, u64::try_from(history.leaf_hashes.len()).unwrap_or(u64::MAX));
+        if let Err(fault) = checkpoint.agrees_with(&history.leaf_hashes) {
+            self.fail(RecordCheck::Checkpoint, CHECKPOINT, fault);
+        } else if size < length {
+            self.fail(RecordCheck::Checkpoint, CHECKPOINT, RecordFault::CheckpointBehind { size, length });
+        }
+        signed.iter().map(|signed| signed.key.name().to_owned()).collect()
+    }
+
+    /// Checks that both archives are of the same election.
+    pub(super) fn pair(&mut self, sides: &Sides) {
+        let (people, area) = (&sides.people, &sides.area);
+        if people.facts.election.is_none() || area.facts.election.is_none() {
+            return;
+        }
+        let points = |entries: &[Credential]| entries.iter().map(|entry| entry.point).collect::<Vec<_>>();
+        let (first, second) = (&people.facts, &area.facts);
+        let same = [
+            (first.setup.election == second.setup.election, "election"),
+            (first.setup.trustees == second.setup.trustees, "trustees"),
+            (points(first.credentials.entries()) == points(second.credentials.entries()), "credentials"),
+            (people.report.timestamp == area.report.timestamp, "time"),
+            (people.report.stage == area.report.stage, "stage"),
+        ];
+        self.findings.examine(RecordCheck::Pair, same.len().saturating_add(first.ballots.len()));
+        for (_, what) in same.into_iter().filter(|(same, _)| !same) {
+            self.fail(RecordCheck::Pair, AREA, RecordFault::PairDiffers(what));
+        }
+        let longest = first.ballots.len().max(second.ballots.len());
+        if let Some(at) = (0..longest).find(|at| first.ballots.get(*at) != second.ballots.get(*at)) {
+            let number = u64::try_from(at).unwrap_or(u64::MAX).saturating_add(1);
+            self.fail(RecordCheck::Pair, AREA, RecordFault::PairBallot(number));
+        }
+    }
+
+    /// Checks the sheet of the paper ballots.
+    pub(super) fn paper(&mut self, setup: &Setup, history: Option<&History>, sides: &Sides) -> Option<Sheet> {
+        let key = setup.opening.as_ref()?.keys.paper;
+        let sheet = self.parse(RecordCheck::Paper, PAPER, |bytes| Sheet::open(bytes, &key))?;
+        let (history, election, bytes) = (history?, sides.people.facts.election.as_ref()?, self.file(PAPER)?);
+        let credentials = &sides.area.facts.credentials;
+        // A voter who is not listed, or has a ballot that counts, is reported by another check; the sheet is compared with the
+        // rest.
+        let areas: Vec<u64> = match paper_voters(history, credentials) {
+            Ok(voters) => voters.into_iter().map(|(_, weight)| weight.area).collect(),
+            Err(fault) => {
+                self.fail(RecordCheck::Paper, PAPER, fault);
+                return Some(sheet);
+            }
+        };
+        let mut faults: Vec<RecordFault> =
+            paper::check::faults(&sheet, bytes, election, history, &areas).into_iter().map(Into::into).collect();
+        self.findings.examine(RecordCheck::Paper, areas.len());
+        faults.extend(counted_on_paper(history, sides).map(RecordFault::CountedOnPaper));
+        faults.into_iter().for_each(|fault| self.fail(RecordCheck::Paper, PAPER, fault));
+        Some(sheet)
+    }
+
+    /// Checks `ballots.jsonl` and `turnout.json`; returns the lines and the recomputed participation.
+    pub(super) fn channels(
+        &mut self,
+        setup: &Setup,
+        history: Option<&History>,
+        sides: &Sides,
+    ) -> (Vec<Line>, Option<Participation>) {
+        let lines = self.parse(RecordCheck::Annex, CHANNELS, channels::line::parse);
+        let stated = self.parse(RecordCheck::Turnout, TURNOUT, Participation::parse);
+        let (Some(lines), Some(history), Some(rules)) = (lines, history, setup.rules.as_ref()) else {
+            return (Vec::new(), None);
+        };
+        self.findings.examine(RecordCheck::Annex, lines.len());
+        for fault in channels::check::faults(&lines, history, &rules.rules().identity_level.value) {
+            self.fail(RecordCheck::Annex, CHANNELS, fault);
+        }
+        let participation = match Participation::of(history, &lines, &sides.area.facts.credentials) {
+            Ok(participation) => {
+                if let Some(stated) = stated {
+                    self.findings.examine(RecordCheck::Turnout, 1);
+                    if stated != participation {
+                        self.fail(RecordCheck::Turnout, TURNOUT, RecordFault::TurnoutDiffers);
+                    }
+                }
+                Some(participation)
+            }
+            Err(fault) => {
+                self.fail(RecordCheck::Turnout, TURNOUT, fault);
+                None
+            }
+        };
+        (lines, participation)
+    }
+}
+
+/// Whether a leaf says that these entries were lost.
+fn says(leaf: &[u8], loss: &Loss) -> bool {
+    let entry = Leaf::parse(leaf).ok().filter(|leaf| leaf.index == loss.index).map(|leaf| leaf.entry);
+    loss.is_possible() && entry == Some(Entry::Notice { sha256: loss.digest() })
+}
+
+/// Voters on paper whose ballot is nevertheless in one of the archives, as leaves.
+fn counted_on_paper(history: &History, sides: &Sides) -> impl Iterator<Item = u64> {
+    let voted: HashSet<Encoding> = sides.each().iter().flat_map(|(_, side)| side.facts.voted.iter().copied()).collect();
+    history.papers.iter().filter(move |paper| voted.contains(&paper.credential)).map(|paper| paper.index)
+}

@@ -1,0 +1,14 @@
+//! The items of a package of version 1 as the count takes them.
+
+use crate::certificate::{CountedItem, Item};
+use crate::package::Package;
+use crate::rules::Rules;
+
+/// The items to decide, in the order of the package.
+pub fn counted_items(package: &Package, rules: &Rules) -> Vec<Item> {
+    let plain = |item| match item {
+        CountedItem::Plain(item) => Some(item),
+        CountedItem::Choice(_) => None,
+    };
+    CountedItem::list(&package.into(), rules).into_iter().filter_map(plain).collect()
+}

@@ -1,0 +1,74 @@
+//! `manifest.json`: which files a record has, each with its SHA-256.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use yepiao_crypto::hash::Digest;
+
+use super::files::STRIKES;
+use crate::jcs::{from_jcs, to_jcs};
+use crate::json::{JsonFault, shown};
+
+/// The value of `format`.
+pub const FORMAT: &str = "yepiao/record/v1";
+/// The value of `format` where candidates were struck off. Programs that only know [`FORMAT`] would name the wrong people as elected,
+/// and are told so by it.
+pub const FORMAT_2: &str = "yepiao/record/v2";
+
+/// The manifest: canonical JSON (RFC 8785).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Manifest {
+    /// Every file but the manifest.
+    pub files: BTreeMap<String, Digest>,
+    /// [`FORMAT`], or [`FORMAT_2`] with `strikes.jsonl`.
+    pub format: String,
+}
+
+/// Why a manifest is refused, or a file does not fit it.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum ManifestFault {
+    /// Not the canonical JSON of a manifest.
+    #[error("{0}")]
+    Json(#[from] JsonFault),
+    /// Another format.
+    #[error("format: not {FORMAT}")]
+    Format,
+    /// A file that is not there.
+    #[error("names {}, which is not there", shown(.0))]
+    Missing(String),
+    /// A file that it does not name.
+    #[error("not named in the manifest")]
+    Unnamed,
+    /// A file with other bytes.
+    #[error("not the bytes whose SHA-256 the manifest has")]
+    Digest,
+}
+
+/// The format of a record with these files.
+fn format_of(files: &BTreeMap<String, Digest>) -> &'static str {
+    if files.contains_key(STRIKES) { FORMAT_2 } else { FORMAT }
+}
+
+impl Manifest {
+    /// The manifest of these files.
+    pub fn new(files: BTreeMap<String, Digest>) -> Self {
+        let format = format_of(&files).to_owned();
+        Self { files, format }
+    }
+
+    /// Reads the bytes of `manifest.json`.
+    pub fn parse(bytes: &[u8]) -> Result<Self, ManifestFault> {
+        let manifest: Self = from_jcs(bytes)?;
+        match format_of(&manifest.files) {
+            format if manifest.format == format => Ok(manifest),
+            FORMAT => Err(ManifestFault::Format),
+            format => Err(JsonFault::Shape { path: "format".into(), reason: format!("not {format}") }.into()),
+        }
+    }
+
+    /// The bytes of `manifest.json`.
+    pub fn to_bytes(&self) -> Result<Vec<u8>, JsonFault> {
+        to_jcs(self)
+    }
+}

@@ -1,0 +1,290 @@
+//! Remarks to be shown beside a valid result: how well choices are hidden, how voters were recognised, and the second tally if
+//! the rule set has one.
+
+use std::collections::{BTreeMap, HashMap};
+
+use yepiao_crypto::group::Encoding;
+
+use crate::certificate::{
+    CountedItem, Decision, DecisionItem, OptionTotals, SecondTallyItem, TurnoutByChannel, follow_majorities,
+};
+use crate::channels::line::Line;
+use crate::channels::turnout::Participation;
+use crate::credential::CredentialList;
+use crate::exposure::count_unique;
+use crate::log::opening::Opening;
+use crate::log::replay::History;
+use crate::outcome::{Turnout, few_paper_ballots_show_choices};
+use crate::roll;
+use crate::rules::{Identification, NonResponse, Rules, Window};
+use crate::strike::Strike;
+use crate::time::DAY_MS;
+use crate::weight::Weight;
+
+/// Remarks on a record without faults.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Remarks {
+    /// The rule set.
+    pub rules: Option<RulesSummary>,
+    /// Who could vote under both readings of the parking rule, where they differ.
+    pub parking: Option<roll::Totals>,
+    /// How long people could vote.
+    pub window: Option<VoteWindow>,
+    /// Cosigners named in the opening who did not sign the head of the log. A forked log would lack their signatures too.
+    pub uncosigned: Vec<String>,
+    /// Voters with an area unlike all others: exact weights link their credential with their home, so the log shows that they
+    /// voted and when (protocol.md Part I, 16).
+    pub unique_areas: u64,
+    /// One to nine voted on paper. The totals of more can show choices too (protocol.md Part I, 16).
+    pub few_papers: bool,
+    /// Those who took part, by what proved who they were.
+    pub levels: BTreeMap<Identification, Weight>,
+    /// Answers that one voter of a channel chose, all but one, or all. Other totals can show choices too.
+    pub exposed: Vec<ExposedChoice>,
+    /// The second tally, where the rule set lets the silent follow the majority.
+    pub second: Option<SecondTally>,
+}
+
+/// The rule set's name and the values that are only assumed.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RulesSummary {
+    /// Its short name.
+    pub id: String,
+    /// Its name for people.
+    pub name: String,
+    /// Its keys whose values are only assumed.
+    pub assumed: Vec<&'static str>,
+}
+
+/// How long people could vote. A length outside of the rule set's days is not a fault, because the chair may allow it with a
+/// reason. Times in Unix milliseconds UTC.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct VoteWindow {
+    /// The `open` of the log.
+    pub from: u64,
+    /// The end, extended or not.
+    pub until: u64,
+    /// The days that the rule set wants, the extension not counted.
+    pub days: Window,
+    /// Whether it was as long as that, and no longer.
+    pub kept: bool,
+}
+
+/// A part of the votes with totals of its own: the ballots, which are decrypted together, or the paper.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum TallyPart {
+    /// Ballots, also those made with help.
+    Electronic,
+    /// Paper.
+    Paper,
+}
+
+/// Who chose an answer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ChosenBy {
+    /// One voter of this part.
+    One,
+    /// All of them but one.
+    AllButOne,
+    /// Every one.
+    All,
+}
+
+/// An answer whose total reveals how one voter chose, or all of them.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ExposedChoice {
+    /// Position of the item, from 0.
+    pub item: usize,
+    /// Position of the answer in the item's totals, from 0; `None`: left blank.
+    pub answer: Option<usize>,
+    /// In the totals of which part.
+    pub apart: TallyPart,
+    /// By whom.
+    pub chosen_by: ChosenBy,
+    /// How many voters of this part have exactly the area of the one voter whose choice is revealed: 1 identifies a home. 0 if
+    /// all chose the same.
+    pub among: u64,
+}
+
+/// The second tally. An owner who did not vote counts in it only with proof of delivery and a warning. No record has these, so
+/// this tally includes all of them, the most that there can be.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SecondTally {
+    /// Everybody who did not answer.
+    pub silent: Weight,
+    /// Each item.
+    pub items: Vec<SecondTallyItem>,
+}
+
+/// The parts of an audited record that the remarks are computed from.
+pub(super) struct RecordFacts<'a> {
+    pub(super) areas: &'a CredentialList,
+    pub(super) history: &'a History,
+    pub(super) opening: Option<&'a Opening>,
+    pub(super) roll: Option<roll::Totals>,
+    pub(super) cosigned: &'a [String],
+    pub(super) lines: &'a [Line],
+    pub(super) rules: &'a Rules,
+    pub(super) items: &'a [CountedItem],
+    pub(super) participation: Option<Participation>,
+    pub(super) outcome: Option<&'a Decision>,
+    pub(super) strikes: &'a [Strike],
+}
+
+impl Remarks {
+    pub(super) fn of(facts: &RecordFacts<'_>) -> Self {
+        let papers = u64::try_from(facts.history.papers.len()).unwrap_or(u64::MAX);
+        let Rules { id, name, .. } = facts.rules;
+        Self {
+            rules: Some(RulesSummary { id: id.clone(), name: name.clone(), assumed: facts.rules.assumed() }),
+            parking: facts.roll.filter(|totals| totals.with_parking != totals.without_parking),
+            window: window(facts),
+            uncosigned: uncosigned(facts),
+            unique_areas: count_unique(facts.areas.entries().iter().map(|entry| entry.weight)),
+            few_papers: few_paper_ballots_show_choices(papers),
+            levels: levels(facts),
+            exposed: facts.outcome.map_or_else(Vec::new, |outcome| exposed(facts, &outcome.items)),
+            second: second(facts),
+        }
+    }
+}
+
+fn window(facts: &RecordFacts<'_>) -> Option<VoteWindow> {
+    let (from, planned, days) = (facts.history.opened?, facts.opening?.closing.at, facts.rules.vote_window_days.value);
+    let length = planned.saturating_sub(from);
+    let day = DAY_MS.unsigned_abs();
+    let allowed = u64::from(days.min).saturating_mul(day)..=u64::from(days.max).saturating_mul(day);
+    let until = facts.history.extended.unwrap_or(planned);
+    Some(VoteWindow { from, until, days, kept: allowed.contains(&length) })
+}
+
+fn uncosigned(facts: &RecordFacts<'_>) -> Vec<String> {
+    let named = facts.opening.into_iter().flat_map(|opening| &opening.cosigners).map(|cosigner| &cosigner.name);
+    named.filter(|name| !facts.cosigned.contains(name)).cloned().collect()
+}
+
+fn counts(numbers: impl Iterator<Item = u64>) -> HashMap<u64, u64> {
+    let mut counts: HashMap<u64, u64> = HashMap::new();
+    for number in numbers {
+        let count = counts.entry(number).or_default();
+        *count = count.saturating_add(1);
+    }
+    counts
+}
+
+fn levels(facts: &RecordFacts<'_>) -> BTreeMap<Identification, Weight> {
+    let mut levels: BTreeMap<Identification, Weight> = BTreeMap::new();
+    let ballots = facts.history.counting().map(|ballot| (ballot.index, ballot.credential));
+    let papers = facts.history.papers.iter().map(|paper| (paper.index, paper.credential));
+    for (index, credential) in ballots.chain(papers) {
+        let line = facts.lines.binary_search_by_key(&index, |line| line.index).ok().and_then(|at| facts.lines.get(at));
+        let (Some(line), Some(area)) = (line, area(facts, &credential)) else { continue };
+        let sum = levels.entry(line.level).or_default();
+        *sum = sum.plus(Weight { people: 1, area }).unwrap_or(*sum);
+    }
+    levels
+}
+
+fn area(facts: &RecordFacts<'_>, credential: &Encoding) -> Option<u64> {
+    Some(facts.areas.find(credential)?.1.weight)
+}
+
+fn exposed(facts: &RecordFacts<'_>, items: &[DecisionItem]) -> Vec<ExposedChoice> {
+    let areas = |credentials: Vec<Encoding>| counts(credentials.iter().filter_map(|credential| area(facts, credential)));
+    let groups = [
+        (TallyPart::Electronic, areas(facts.history.counting().map(|ballot| ballot.credential).collect())),
+        (TallyPart::Paper, areas(facts.history.papers.iter().map(|paper| paper.credential).collect())),
+    ];
+    let mut exposed = Vec::new();
+    for (at, item) in items.iter().enumerate() {
+        let (turnout, options) = (item.turnout(), item.options());
+        for (apart, areas) in &groups {
+            for (answer, votes) in answers(*apart, turnout, options) {
+                let found = chosen_by(votes, all(*apart, turnout), areas);
+                exposed.extend(found.map(|(chosen_by, among)| ExposedChoice {
+                    item: at,
+                    answer,
+                    apart: *apart,
+                    chosen_by,
+                    among,
+                }));
+            }
+        }
+    }
+    exposed
+}
+
+/// The turnout of an item in one part of the votes.
+fn group(apart: TallyPart, turnout: TurnoutByChannel) -> Turnout {
+    match apart {
+        TallyPart::Electronic => turnout.electronic,
+        TallyPart::Paper => turnout.paper,
+    }
+}
+
+fn all(apart: TallyPart, turnout: TurnoutByChannel) -> Weight {
+    let Turnout { valid, blank, invalid, .. } = group(apart, turnout);
+    Weight::sum([valid, blank, invalid]).unwrap_or_default()
+}
+
+/// Every answer with its votes, the blank ones too.
+fn answers(apart: TallyPart, turnout: TurnoutByChannel, options: &[OptionTotals]) -> Vec<(Option<usize>, Weight)> {
+    let votes = |option: &OptionTotals| match apart {
+        TallyPart::Electronic => option.electronic,
+        TallyPart::Paper => option.paper,
+    };
+    let chosen = options.iter().enumerate().map(|(at, option)| (Some(at), votes(option)));
+    chosen.chain([(None, group(apart, turnout).blank)]).collect()
+}
+
+/// Whether `votes` out of `all` reveal a choice, and how many voters have the area of the one it belongs to.
+fn chosen_by(votes: Weight, all: Weight, areas: &HashMap<u64, u64>) -> Option<(ChosenBy, u64)> {
+    let with = |area: u64| areas.get(&area).copied().unwrap_or_default();
+    let rest = all.less(votes);
+    match (votes.people, rest.people) {
+        (0, _) => None,
+        (1, _) => Some((ChosenBy::One, with(votes.area))),
+        (_, 0) => Some((ChosenBy::All, 0)),
+        (_, 1) => Some((ChosenBy::AllButOne, with(rest.area))),
+        _ => None,
+    }
+}
+
+fn second(facts: &RecordFacts<'_>) -> Option<SecondTally> {
+    if facts.rules.non_response.value != NonResponse::FollowsMajority {
+        return None;
+    }
+    let (participation, outcome) = (facts.participation?, facts.outcome?);
+    let silent = participation.entitled.less(participation.took_part);
+    let added = (silent, facts.rules.blank_or_invalid.value);
+    let items = follow_majorities(facts.items, &outcome.items, facts.strikes, added).ok()?;
+    Some(SecondTally { silent, items })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Five together: two with the same area.
+    #[test]
+    fn a_total_shows_a_choice_if_one_chose_or_one_did_not() {
+        let areas = counts([10, 10, 30, 40, 50].into_iter());
+        let w = |people, area| Weight { people, area };
+        let all = w(5, 140);
+        for (votes, expected) in [
+            (w(0, 0), None),
+            (w(1, 30), Some((ChosenBy::One, 1))),
+            (w(1, 10), Some((ChosenBy::One, 2))),
+            (w(2, 40), None),
+            (w(3, 90), None),
+            (w(4, 100), Some((ChosenBy::AllButOne, 1))),
+            (w(4, 130), Some((ChosenBy::AllButOne, 2))),
+            (all, Some((ChosenBy::All, 0))),
+        ] {
+            assert_eq!(chosen_by(votes, all, &areas), expected, "{votes:?}");
+        }
+        // Of two, each has all that the other has not; of one, everything is his.
+        assert_eq!(chosen_by(w(1, 30), w(2, 40), &areas), Some((ChosenBy::One, 1)));
+        assert_eq!(chosen_by(w(1, 30), w(1, 30), &areas), Some((ChosenBy::One, 1)));
+    }
+}

@@ -1,0 +1,54 @@
+//! The places whose rule sets come with the program.
+//!
+//! A file beside this one has only the rules in which its place differs; the others, and the holidays, are the national ones. The
+//! comment at its top names the texts that were read. Change that comment with every correction: drafts find by it that their
+//! rules are out of date.
+
+#[cfg(feature = "service")]
+pub(super) mod update;
+
+use std::sync::LazyLock;
+
+use super::BuiltIn;
+use super::adjust::replaced;
+
+/// The places that [`BuiltIn`], which is closed, does not have.
+const DIFFERENCES: [&str; 7] = [
+    include_str!("beijing.toml"),
+    include_str!("chongqing.toml"),
+    include_str!("henan-zhengzhou.toml"),
+    include_str!("shaanxi-xian.toml"),
+    include_str!("shandong.toml"),
+    include_str!("shanghai.toml"),
+    include_str!("tianjin.toml"),
+];
+
+static TEXTS: LazyLock<Vec<String>> =
+    LazyLock::new(|| BuiltIn::ALL.map(|set| set.text().to_owned()).into_iter().chain(DIFFERENCES.map(complete)).collect());
+
+/// The whole text of a place's rule set.
+pub fn find_place(id: &str) -> Option<&'static str> {
+    let line = format!("id = \"{id}\"");
+    TEXTS.iter().map(String::as_str).find(|text| head(text).lines().any(|other| other == line))
+}
+
+/// The texts of all places.
+#[cfg(feature = "service")]
+pub fn list_places() -> &'static [String] {
+    &TEXTS
+}
+
+/// Everything before the first rule.
+fn head(text: &str) -> &str {
+    text.split_once("\n[").map_or(text, |(head, _)| head)
+}
+
+fn complete(differences: &str) -> String {
+    let national = BuiltIn::National.text();
+    let mut text = national.replacen(head(national), head(differences), 1);
+    for section in differences.split("\n[").skip(1) {
+        let key = section.split_once(']').map_or(section, |(key, _)| key);
+        text = replaced(&text, key, &format!("[{section}"));
+    }
+    text
+}

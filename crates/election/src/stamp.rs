@@ -1,0 +1,180 @@
+//! Time stamps by RFC 3161: an authority's signed word that a digest existed at a time.
+//!
+//! Only the way to the digest and the time is read. The authority's signature is not checked here: that takes its root
+//! certificate, which the reader has to get from the authority. [`Stamp::openssl_command`] says how to check it.
+
+use jiff::civil::DateTime;
+use jiff::tz::Offset;
+use yepiao_crypto::hash::Digest;
+
+/// The longest reply that is read. One with a chain of certificates has about 6,000 bytes.
+pub const MAX_STAMP_BYTES: usize = 64 << 10;
+
+const INTEGER: u8 = 0x02;
+const OCTET_STRING: u8 = 0x04;
+const OBJECT_IDENTIFIER: u8 = 0x06;
+const GENERALIZED_TIME: u8 = 0x18;
+const SEQUENCE: u8 = 0x30;
+const SET: u8 = 0x31;
+const EXPLICIT_0: u8 = 0xa0;
+
+/// 1.2.840.113549.1.7.2
+const SIGNED_DATA: &[u8] = b"\x2a\x86\x48\x86\xf7\x0d\x01\x07\x02";
+/// 1.2.840.113549.1.9.16.1.4
+const TST_INFO: &[u8] = b"\x2a\x86\x48\x86\xf7\x0d\x01\x09\x10\x01\x04";
+/// 2.16.840.1.101.3.4.2.1
+const SHA_256: &[u8] = b"\x60\x86\x48\x01\x65\x03\x04\x02\x01";
+
+/// The statement of a time stamp. Nobody has checked who made it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Stamp {
+    pub digest: Digest,
+    /// The authority's time in Unix milliseconds, without the fraction of its second.
+    pub time: i64,
+}
+
+/// Why bytes are not a time stamp for a digest.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+pub enum StampFault {
+    #[error("not a time stamp by RFC 3161 in DER")]
+    Form,
+    #[error("the authority did not grant the time stamp")]
+    NotGranted,
+    #[error("the time stamp is for another digest")]
+    OtherDigest,
+}
+
+/// The `TimeStampReq` for a digest (section 2.4.1). It asks for the authority's certificate, without which the reply could not be
+/// checked alone. It has no nonce, because an older stamp of the same digest would prove more, not less.
+#[cfg(feature = "service")]
+pub fn build_request(digest: Digest) -> Vec<u8> {
+    let parts: [&[u8]; 5] =
+        [b"\x30\x39\x02\x01\x01\x30\x31\x30\x0d\x06\x09", SHA_256, b"\x05\x00\x04\x20", &digest.0, b"\x01\x01\xff"];
+    parts.concat()
+}
+
+impl Stamp {
+    /// Reads a `TimeStampResp` (section 2.4.2). A stamp by another hash function than SHA-256 is for another digest.
+    pub fn parse(reply: &[u8]) -> Result<Self, StampFault> {
+        let mut whole = Der(reply);
+        let mut response = whole.take(SEQUENCE)?;
+        if reply.len() > MAX_STAMP_BYTES || !whole.0.is_empty() {
+            return Err(StampFault::Form);
+        }
+        // `granted` and `grantedWithMods`.
+        if !matches!(response.take(SEQUENCE)?.take(INTEGER)?.0, [0 | 1]) {
+            return Err(StampFault::NotGranted);
+        }
+        let mut signed_data = response.take(SEQUENCE)?.into_content(SIGNED_DATA)?.take(SEQUENCE)?;
+        signed_data.take(INTEGER)?;
+        signed_data.take(SET)?;
+        let mut info = signed_data.take(SEQUENCE)?.into_content(TST_INFO)?.take(OCTET_STRING)?.take(SEQUENCE)?;
+        // The version, and the authority's policy.
+        info.take(INTEGER)?;
+        info.take(OBJECT_IDENTIFIER)?;
+        let mut imprint = info.take(SEQUENCE)?;
+        let algorithm = imprint.take(SEQUENCE)?.take(OBJECT_IDENTIFIER)?.0;
+        let digest = <[u8; 32]>::try_from(imprint.take(OCTET_STRING)?.0).ok().filter(|_| algorithm == SHA_256);
+        // The serial number.
+        info.take(INTEGER)?;
+        let time = parse_time(info.take(GENERALIZED_TIME)?.0).ok_or(StampFault::Form)?;
+        Ok(Self { digest: Digest(digest.ok_or(StampFault::OtherDigest)?), time })
+    }
+
+    /// Reads a reply that has to be for this digest.
+    pub fn open(reply: &[u8], digest: Digest) -> Result<Self, StampFault> {
+        let stamp = Self::parse(reply)?;
+        if stamp.digest == digest { Ok(stamp) } else { Err(StampFault::OtherDigest) }
+    }
+
+    /// The command that checks the authority's signature on the stamp in `file`. It names the time, because certificates expire.
+    pub fn openssl_command(&self, file: &str) -> String {
+        // A stranger may have named the file, and the command is pasted into a shell.
+        let is_plain = !file.starts_with('-') && file.chars().all(|c| c.is_ascii_alphanumeric() || "._-/".contains(c));
+        let (file, seconds) = (if is_plain { file } else { "STAMP.tsr" }, self.time.div_euclid(1000));
+        format!("openssl ts -verify -in {file} -digest {} -attime {seconds} -CAfile ROOT.pem", self.digest)
+    }
+}
+
+/// Values in DER that follow each other.
+struct Der<'a>(&'a [u8]);
+
+impl Der<'_> {
+    /// Takes the next value, which must have this tag, and returns what it contains.
+    fn take(&mut self, tag: u8) -> Result<Self, StampFault> {
+        let (length, rest) = match self.0 {
+            [found, ..] if *found != tag => return Err(StampFault::Form),
+            [_, length @ 0..=0x7f, rest @ ..] => (usize::from(*length), rest),
+            [_, 0x81, length, rest @ ..] => (usize::from(*length), rest),
+            [_, 0x82, high, low, rest @ ..] => (usize::from(u16::from_be_bytes([*high, *low])), rest),
+            _ => return Err(StampFault::Form),
+        };
+        let (content, rest) = rest.split_at_checked(length).ok_or(StampFault::Form)?;
+        self.0 = rest;
+        Ok(Self(content))
+    }
+
+    /// The content of a `ContentInfo` (RFC 5652), which must be of this type.
+    fn into_content(mut self, content_type: &[u8]) -> Result<Self, StampFault> {
+        if self.take(OBJECT_IDENTIFIER)?.0 == content_type { self.take(EXPLICIT_0) } else { Err(StampFault::Form) }
+    }
+}
+
+/// Reads `YYYYMMDDhhmmss[.s…]Z`, from 1970 on.
+fn parse_time(text: &[u8]) -> Option<i64> {
+    let (digits, fraction) = text.strip_suffix(b"Z")?.split_at_checked(14)?;
+    let are_digits = |part: &[u8]| !part.is_empty() && part.iter().all(u8::is_ascii_digit);
+    if !are_digits(digits) || !(fraction.is_empty() || fraction.strip_prefix(b".").is_some_and(are_digits)) {
+        return None;
+    }
+    let digits = std::str::from_utf8(digits).ok()?;
+    let [month, day, hour, minute, second] =
+        [4..6, 6..8, 8..10, 10..12, 12..14].map(|range| digits.get(range).and_then(|part| part.parse::<i8>().ok()));
+    let time = DateTime::new(digits.get(..4)?.parse().ok()?, month?, day?, hour?, minute?, second?, 0).ok()?;
+    Some(Offset::UTC.to_timestamp(time).ok()?.as_millisecond()).filter(|time| *time >= 0)
+}
+
+#[cfg(test)]
+mod tests {
+    use base64::Engine as _;
+    use base64::engine::general_purpose::STANDARD;
+    use serde_json::Value;
+
+    use super::*;
+
+    fn load_vectors() -> (Value, Digest) {
+        let vectors: Value = serde_json::from_str(include_str!("../../../tests/vectors/stamp-v1.json")).unwrap();
+        let digest = vectors["digest"].as_str().unwrap().parse().unwrap();
+        (vectors, digest)
+    }
+
+    fn decode(text: &Value) -> Vec<u8> {
+        STANDARD.decode(text.as_str().unwrap()).unwrap()
+    }
+
+    #[test]
+    fn replies_of_openssl_are_read_or_refused_by_name() {
+        let (vectors, digest) = load_vectors();
+        assert_eq!(
+            Stamp::open(&decode(&vectors["reply"]), digest),
+            Ok(Stamp { digest, time: vectors["time"].as_i64().unwrap() })
+        );
+        for case in vectors["refused"].as_array().unwrap() {
+            let fault = match Stamp::open(&decode(&case["reply"]), digest).unwrap_err() {
+                StampFault::Form => "form",
+                StampFault::NotGranted => "not_granted",
+                StampFault::OtherDigest => "other_digest",
+            };
+            assert_eq!(case["fault"], fault, "{}", case["name"]);
+        }
+    }
+
+    #[test]
+    fn a_command_never_quotes_a_strange_file_name() {
+        let stamp = Stamp { digest: Digest([0; 32]), time: 5000 };
+        assert!(stamp.openssl_command("stamps/end.tsr").contains(" -in stamps/end.tsr "));
+        for name in ["a b.tsr", "a;b", "$(a)", "-help"] {
+            assert!(stamp.openssl_command(name).contains(" -in STAMP.tsr "), "{name}");
+        }
+    }
+}

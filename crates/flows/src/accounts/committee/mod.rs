@@ -1,0 +1,134 @@
+//! An estate's committee: its stored terms, and the roles that its members get. The rules are in [`yepiao_assembly::term`]; the
+//! flows that change a term are in [`terms`](crate::governance::terms).
+//!
+//! Only the newest term changes, and only under the community's lock. An estate without a term is not affected by anything here.
+
+pub(crate) mod guards;
+pub(crate) mod roles;
+mod running_polls;
+pub(crate) mod sides;
+mod titles;
+
+pub(crate) use guards::{
+    check_may_change_staff, check_may_convene, check_may_convene_election, check_not_under_recall, spans_estate,
+};
+use jiff::civil::Date;
+pub(crate) use roles::{Inviter, find_inviter, is_successor, link_account};
+pub use roles::{hand_over, invite_member, list_leaving_staff, needs_caretaker};
+pub use running_polls::{PollPurpose, RunningPoll, list_running_polls};
+pub(crate) use running_polls::{list_recalls, note_recall_drafts};
+pub(crate) use titles::{Titles, is_link_to_committee, load_titles};
+use yepiao_assembly::duties::Law;
+use yepiao_assembly::term::Term;
+use yepiao_store::Millis;
+use yepiao_store::accounts::community;
+use yepiao_store::governance::term::{self, TermRow};
+
+use crate::accounts::communities;
+use crate::base::law;
+use crate::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
+
+const CONTENT_COLUMN: &str = "terms.content";
+
+/// A term with its content decrypted.
+#[derive(Clone)]
+pub struct StoredTerm {
+    pub id: String,
+    pub community: String,
+    /// The term's number among those recorded in this service. The estate may have had earlier, unrecorded terms.
+    pub number: i64,
+    pub version: i64,
+    pub term: Term,
+}
+
+impl StoredTerm {
+    pub fn open(ctx: &Context<'_>, row: TermRow) -> Result<Self> {
+        let term = ctx.vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
+        Ok(Self { id: row.id, community: row.community_id, number: row.number, version: row.version, term })
+    }
+
+    pub(crate) fn save(&mut self, ctx: &mut Context<'_>) -> Result<()> {
+        let content = ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &self.id), &self.term)?;
+        term::update(ctx.conn, &self.id, &content)?;
+        self.version = self.version.saturating_add(1);
+        Ok(())
+    }
+}
+
+/// The estate's law, and the local date at the time `at`.
+pub(crate) fn load_law_and_day(ctx: &mut Context<'_>, community: &str, at: Millis) -> Result<(&'static Law, Date)> {
+    let community = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
+    Ok((law::of_community(&community)?, communities::local_date(&community, at)?))
+}
+
+/// The estate's law and today's date.
+pub fn load_law_and_today(ctx: &mut Context<'_>, community: &str) -> Result<(&'static Law, Date)> {
+    let now = ctx.now;
+    load_law_and_day(ctx, community, now)
+}
+
+/// The terms whose number is less than `before`, newest first.
+pub fn list_terms(ctx: &mut Context<'_>, community: &str, before: i64, limit: i64) -> Result<Vec<StoredTerm>> {
+    term::page(ctx.conn, community, before, limit)?.into_iter().map(|row| StoredTerm::open(ctx, row)).collect()
+}
+
+/// The newest term, even if it has ended.
+pub fn find_current(ctx: &mut Context<'_>, community: &str) -> Result<Option<StoredTerm>> {
+    Ok(list_terms(ctx, community, i64::MAX, 1)?.pop())
+}
+
+/// Returns the current term. Refused if there is none or it has ended.
+pub(crate) fn require_current(ctx: &mut Context<'_>, community: &str) -> Result<StoredTerm> {
+    let stored_term = find_current(ctx, community)?.ok_or(Refusal::NoTerm)?;
+    let (_, today) = load_law_and_today(ctx, community)?;
+    if stored_term.term.has_ended(today) { Err(Refusal::TermEnded.into()) } else { Ok(stored_term) }
+}
+
+pub fn load_term(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<StoredTerm> {
+    let row = term::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
+    StoredTerm::open(ctx, row)
+}
+
+/// Like [`find_current`], but nobody else can change or add a term until the transaction ends.
+pub(crate) fn lock_current(ctx: &mut Context<'_>, community: &str) -> Result<Option<StoredTerm>> {
+    community::lock(ctx.conn, community)?;
+    find_current(ctx, community)
+}
+
+/// Locks a term that the caller wants to change. Refused if a later one exists, or if the caller's recall is being voted on.
+pub fn lock_term(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<StoredTerm> {
+    load_term(ctx, access.community(), id)?;
+    let stored_term = lock_current(ctx, access.community())?.filter(|current| current.id == id).ok_or(Refusal::TermReplaced)?;
+    guards::check_no_own_recall(ctx, access, &stored_term)?;
+    Ok(stored_term)
+}
+
+/// Stores a new term after `previous`. The previous members' flats and invitations are no longer needed, and are removed, as are
+/// the proposals that waited.
+pub(crate) fn insert_term(
+    ctx: &mut Context<'_>,
+    community: &str,
+    previous: Option<StoredTerm>,
+    mut term: Term,
+) -> Result<StoredTerm> {
+    term.recorded_on = Some(load_law_and_today(ctx, community)?.1);
+    let number = previous.as_ref().map_or(1, |previous| previous.number.saturating_add(1));
+    if let Some(mut previous) = previous {
+        for member in &mut previous.term.members {
+            member.holding = None;
+            roles::withdraw_invitation(ctx, community, member)?;
+        }
+        previous.term.proposals.clear();
+        term.caretakers.clone_from(&previous.term.caretakers);
+        term.caretakers.extend(previous.term.caretaker.as_ref().and_then(|caretaker| caretaker.account.clone()));
+        // A caretaker who became the director was one no longer.
+        term.caretakers.retain(|account| previous.term.is_caretaker(account));
+        term.caretakers.dedup();
+        previous.save(ctx)?;
+    }
+    let id = ctx.new_id();
+    let content = ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &id), &term)?;
+    let row = TermRow { id, community_id: community.to_owned(), number, version: 1, content, created_at: ctx.now };
+    term::add(ctx.conn, &row)?;
+    Ok(StoredTerm { id: row.id, community: row.community_id, number, version: 1, term })
+}

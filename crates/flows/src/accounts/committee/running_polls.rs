@@ -1,0 +1,112 @@
+//! Finds the running polls that elect or recall members of the committee.
+
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::duties::Duty;
+use yepiao_assembly::term::Member;
+use yepiao_election::outcome::Subject;
+use yepiao_election::package::{AgendaItem, Scope};
+use yepiao_store::voting::poll;
+use yepiao_store::{Millis, text_enum};
+
+use crate::accounts::committee::{StoredTerm, load_law_and_day, load_law_and_today, lock_current};
+use crate::base::column;
+use crate::{CommunityAccess, Context, Result};
+
+text_enum! {
+    /// The kind of change that a poll makes to the committee.
+    pub enum PollPurpose { Recall, ByElection, Renewal }
+}
+
+impl PollPurpose {
+    /// Returns the purpose of the election among a poll's items, or `None` if there is no election.
+    pub(crate) fn of_election(items: &[AgendaItem]) -> Option<Self> {
+        let elects = |scope| items.iter().any(|item| matches!(item, AgendaItem::Committee(election) if election.scope == scope));
+        elects(Scope::Whole).then_some(Self::Renewal).or_else(|| elects(Scope::Vacancies).then_some(Self::ByElection))
+    }
+
+    /// Whether a public poll with this purpose fulfils the duty.
+    pub(crate) const fn fulfils(self, duty: Duty) -> bool {
+        matches!(
+            (self, duty),
+            (Self::ByElection, Duty::FillSeat) | (Self::Renewal, Duty::FillSeat | Duty::ElectAnew | Duty::BeginRenewal)
+        )
+    }
+}
+
+/// A poll about the committee that is neither final nor cancelled.
+pub struct RunningPoll {
+    pub id: String,
+    pub title: String,
+    pub purpose: PollPurpose,
+    pub is_public: bool,
+    /// The number of seats that it elects.
+    pub seats: Option<u16>,
+    /// The ids of the members whom the poll proposes to recall.
+    pub recalled: Vec<String>,
+    /// Those of them whom it binds today: all if the poll is public, and otherwise those whose draft is recent.
+    pub bound: Vec<String>,
+}
+
+/// The index and title of each agenda item that is a recall (罢免).
+pub(crate) fn list_recalls(items: &[AgendaItem]) -> Vec<(usize, &str)> {
+    let mut recalls = Vec::new();
+    for (index, item) in items.iter().enumerate() {
+        if let AgendaItem::Matter(matter) = item
+            && matter.subject == Subject::Committee
+        {
+            recalls.push((index, matter.title.as_str()));
+        }
+    }
+    recalls
+}
+
+fn list_recalled_members(stored_term: &StoredTerm, items: &[AgendaItem]) -> Vec<String> {
+    let titles = list_recalls(items);
+    let is_recalled = |member: &&Member| titles.iter().any(|(_, title)| *title == member.recall_title());
+    stored_term.term.sitting().filter(is_recalled).map(|member| member.id.clone()).collect()
+}
+
+/// Notes who wrote a poll's recalls and when, which decides how long its draft binds.
+pub(crate) fn note_recall_drafts(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    items: &[AgendaItem],
+) -> Result<()> {
+    if list_recalls(items).is_empty() {
+        return Ok(());
+    }
+    let Some(mut stored_term) = lock_current(ctx, access.community())? else { return Ok(()) };
+    let (_, today) = load_law_and_today(ctx, access.community())?;
+    let mut has_changed = false;
+    for member in list_recalled_members(&stored_term, items) {
+        has_changed |= stored_term.term.note_recall_draft(poll, &member, &access.caller().account, today);
+    }
+    if has_changed { stored_term.save(ctx) } else { Ok(()) }
+}
+
+pub fn list_running_polls(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Vec<RunningPoll>> {
+    let mut running_polls = Vec::new();
+    for row in poll::page(ctx.conn, &stored_term.community, false, (Millis::MIN, ""), i64::MAX)? {
+        if matches!(row.state, Phase::Final | Phase::Filed | Phase::Cancelled) {
+            continue;
+        }
+        let items: Vec<AgendaItem> = column::from_json("polls.items", &row.items)?;
+        let recalled = list_recalled_members(stored_term, &items);
+        let purpose = match PollPurpose::of_election(&items) {
+            Some(purpose) => purpose,
+            None if recalled.is_empty() => continue,
+            None => PollPurpose::Recall,
+        };
+        let (is_public, mut bound) = (row.public_since.is_some(), recalled.clone());
+        if !is_public && !bound.is_empty() {
+            let (_, created_on) = load_law_and_day(ctx, &stored_term.community, row.created_at)?;
+            let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
+            bound.retain(|member| stored_term.term.is_bound_by_draft((&row.id, created_on), member, today));
+        }
+        let seats =
+            items.iter().find_map(|item| if let AgendaItem::Committee(election) = item { Some(election.seats) } else { None });
+        running_polls.push(RunningPoll { id: row.id, title: row.title, purpose, is_public, seats, recalled, bound });
+    }
+    Ok(running_polls)
+}

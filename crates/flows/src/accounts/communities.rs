@@ -1,0 +1,187 @@
+//! Communities (小区): create, read and change them.
+
+use yepiao_election::rules::{RuleSet, find_place};
+use yepiao_store::Millis;
+use yepiao_store::accounts::community::{self, Community, Filter};
+use yepiao_store::accounts::office::{self, OfficeKind};
+
+use crate::accounts::access::{self, Caller, CommunityAccess, OfficeAccess};
+use crate::accounts::audit::{self, Action};
+use crate::accounts::{estate_search, offices, rehearsal};
+use crate::base::fields;
+use crate::{Context, Error, Fault, FieldFault, Refusal, Result, reactions};
+
+/// The community details entered by an operator, an office's staff or the community's chair.
+#[derive(Debug)]
+pub struct CommunityInput {
+    /// The name by which the community is commonly known.
+    pub name: String,
+    pub address: String,
+    /// Id of a built-in rule set.
+    pub rules: String,
+    /// The IANA name of the community's time zone.
+    pub time_zone: String,
+    /// The day on which the preparatory group was formed. `None` keeps the stored value; `Some(None)` clears it.
+    pub group_formed_on: Option<Option<String>>,
+}
+
+/// Maximum length of a community's name, in characters.
+pub const MAX_NAME_LEN: usize = 60;
+
+/// Accepted time zones with their UTC offset in minutes. Mainland China has one official time; Urumqi time is used in the west of
+/// the country. Neither has had summer time since 1991.
+const TIME_ZONES: [(&str, i32); 2] = [("Asia/Shanghai", 480), ("Asia/Urumqi", 360)];
+
+/// UTC offset of a time zone in minutes.
+pub fn utc_offset(time_zone: &str) -> i32 {
+    TIME_ZONES.into_iter().find(|(name, _)| *name == time_zone).map_or(480, |(_, offset)| offset)
+}
+
+/// UTC offset of the caller's community in minutes.
+pub fn load_utc_offset(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<i32> {
+    let community = community::by_id(ctx.conn, access.community())?.ok_or(Error::NotFound)?;
+    Ok(utc_offset(&community.time_zone))
+}
+
+fn rules(community: &Community) -> Result<RuleSet> {
+    let rule_set = find_place(&community.rules).and_then(|text| RuleSet::parse(text.as_bytes()).ok());
+    Ok(rule_set.ok_or(Fault::Impossible("a community with an unknown rule set"))?)
+}
+
+/// The last day on which the preparatory group can hold the first assembly (筹备期限). `None` if the group's formation date is
+/// unknown, or if the rule set has no holiday data for that year.
+pub fn group_deadline(community: &Community) -> Result<Option<jiff::civil::Date>> {
+    let Some(formed_on) = community.group_formed_on.as_deref().and_then(|day| day.parse().ok()) else { return Ok(None) };
+    let rules = rules(community)?;
+    let rules = rules.rules();
+    Ok(rules.calendar.value.last_day(formed_on, rules.prep_limit_days.value).ok())
+}
+
+/// Today's date in the community.
+pub fn local_date(community: &Community, now: Millis) -> Result<jiff::civil::Date> {
+    let out_of_range =
+        |error: jiff::Error| Fault::Failed { context: "a time beyond the calendar", cause: error.to_string().into() };
+    let seconds = utc_offset(&community.time_zone).saturating_mul(60);
+    let offset = jiff::tz::Offset::from_seconds(seconds).map_err(out_of_range)?;
+    Ok(offset.to_datetime(jiff::Timestamp::from_millisecond(now).map_err(out_of_range)?).date())
+}
+
+impl CommunityInput {
+    fn validate(self) -> Result<Self> {
+        let unknown_value = |field| Refusal::Field { field, reason: FieldFault::Unknown };
+        let rules =
+            if find_place(&self.rules).is_some() { Ok(self.rules) } else { Err(fields::refuse_choice("rules", &self.rules)) };
+        let time_zone =
+            Some(self.time_zone).filter(|zone| TIME_ZONES.iter().any(|(name, _)| name == zone)).ok_or(unknown_value("time_zone"));
+        let group_formed_on = match self.group_formed_on {
+            Some(Some(day)) if day.parse::<jiff::civil::Date>().is_err() => Err(unknown_value("group_formed_on")),
+            day => Ok(day),
+        };
+        let (name, address) = (fields::line("name", &self.name, MAX_NAME_LEN), fields::line("address", &self.address, 200));
+        fields::accept_all!(rules, time_zone, group_formed_on, name, address);
+        Ok(Self { name, address, rules, time_zone, group_formed_on })
+    }
+}
+
+/// Creates a community. Only operators may do this.
+pub fn create(ctx: &mut Context<'_>, caller: &Caller, input: CommunityInput) -> Result<Community> {
+    access::require_operator(caller)?;
+    insert(ctx, caller, None, input)
+}
+
+/// Creates a community that belongs to a street office.
+pub fn create_in_office(ctx: &mut Context<'_>, access: &OfficeAccess, input: CommunityInput) -> Result<Community> {
+    if access.office().kind != OfficeKind::Street {
+        return Err(offices::refuse_non_street());
+    }
+    insert(ctx, access.caller(), Some(access.office().id.clone()), input)
+}
+
+fn insert(ctx: &mut Context<'_>, caller: &Caller, office_id: Option<String>, input: CommunityInput) -> Result<Community> {
+    let CommunityInput { name, address, rules, time_zone, group_formed_on } = input.validate()?;
+    let (id, group_formed_on) = (ctx.new_id(), group_formed_on.flatten());
+    let community = Community {
+        id,
+        version: 1,
+        name,
+        address,
+        rules,
+        time_zone,
+        created_at: ctx.now,
+        group_formed_on,
+        rehearsal_of: None,
+        wipe_at: None,
+        office_id,
+    };
+    community::add(ctx.conn, &community)?;
+    yepiao_store::accounts::audit::create_chain(ctx.conn, &community.id)?;
+    let details = community.office_id.as_deref().map(|office| ("office", office.into()));
+    audit::record(ctx, &community.id, Some(&caller.account), Action::CommunityFounded, &community.id, details.as_slice())?;
+    Ok(community)
+}
+
+/// What somebody looks for among the communities that they may see.
+pub struct CommunitySearch<'s> {
+    /// Words of the name or the address.
+    pub words: Option<&'s str>,
+    /// The id of a street office.
+    pub office: Option<&'s str>,
+    /// The id of one community. Its rehearsal is found too.
+    pub community: Option<&'s str>,
+}
+
+/// A page of the communities that the caller may see, ordered by id.
+pub fn page(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    search: &CommunitySearch<'_>,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Community>> {
+    let seen_by = if caller.is_operator {
+        None
+    } else {
+        Some((caller.account.clone(), office::list_supervised(ctx.conn, &caller.account)?))
+    };
+    let filter = Filter {
+        seen_by,
+        offices: fields::query("office", search.office)?.map(|id| vec![id]),
+        id: fields::query("community", search.community)?,
+        ..Filter::default()
+    };
+    let filter = estate_search::narrow_filter(ctx, filter, search.words)?;
+    Ok(community::page(ctx.conn, &filter, after, limit)?)
+}
+
+pub fn get(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Community> {
+    community::by_id(ctx.conn, access.community())?.ok_or(Error::NotFound)
+}
+
+/// A community whose page is public: every one but a rehearsal. Nobody can switch the page off, because owners open petitions
+/// against their committee there.
+pub fn load_public(ctx: &mut Context<'_>, id: &str) -> Result<Community> {
+    community::by_id(ctx.conn, id)?.filter(|community| community.rehearsal_of.is_none()).ok_or(Error::NotFound)
+}
+
+/// A page of the communities whose page is public, ordered by id.
+pub fn public_page(ctx: &mut Context<'_>, words: Option<&str>, after: &str, limit: i64) -> Result<Vec<Community>> {
+    let filter = estate_search::build_public_filter(ctx, words)?;
+    Ok(community::page(ctx.conn, &filter, after, limit)?)
+}
+
+/// Updates the community's details, unless somebody else changed them since `version`.
+pub fn update(ctx: &mut Context<'_>, access: &CommunityAccess, version: i64, input: CommunityInput) -> Result<Community> {
+    let CommunityInput { name, address, rules, time_zone, group_formed_on } = input.validate()?;
+    let current = get(ctx, access)?;
+    let earlier_place = current.rules.clone();
+    let name = if current.rehearsal_of.is_some() { rehearsal::add_title_prefix(&name, MAX_NAME_LEN) } else { name };
+    let group_formed_on = group_formed_on.unwrap_or(current.group_formed_on);
+    let community = Community { version, name, address, rules, time_zone, group_formed_on, ..current };
+    if !community::update(ctx.conn, &community)? {
+        return Err(Refusal::Stale.into());
+    }
+    let details = [("version", community.version.saturating_add(1).into()), ("rules", community.rules.as_str().into())];
+    audit::record_in_community(ctx, access, Action::CommunityChanged, &community.id, &details)?;
+    reactions::after_place_saved(ctx, access, &earlier_place, &community.rules)?;
+    Ok(Community { version: community.version.saturating_add(1), ..community })
+}

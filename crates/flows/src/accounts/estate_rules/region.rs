@@ -1,0 +1,36 @@
+//! The built-in rule set of a region, with the operator's holidays.
+
+use yepiao_election::rules::{HolidayTable, find_place};
+use yepiao_store::Connection;
+
+use crate::accounts::estate_rules::holidays;
+use crate::{Context, Error, Fault, Result};
+
+/// The text of a built-in rule set.
+pub(crate) fn built_in_rules(id: &str) -> Result<&'static str> {
+    Ok(find_place(id).ok_or(Fault::Impossible("a community without a rule set"))?)
+}
+
+pub(crate) fn holiday_table_error<F>(_: F) -> Error {
+    Fault::Impossible("a table of holidays that no rule set takes").into()
+}
+
+/// Returns a region's built-in rule set with the years of the operator's file.
+pub(super) fn add_holiday_file(file: Option<&HolidayTable>, id: &str) -> Result<String> {
+    let text = built_in_rules(id)?;
+    file.map_or_else(|| Ok(text.to_owned()), |table| table.joined(text).map_err(holiday_table_error))
+}
+
+/// The same with the years that the operator has entered.
+pub(crate) fn load_region_rules(conn: &mut Connection, file: Option<&HolidayTable>, id: &str) -> Result<String> {
+    let text = add_holiday_file(file, id)?;
+    match holidays::load_entered_table(conn, file)? {
+        Some(table) => table.joined(&text).map_err(holiday_table_error),
+        None => Ok(text),
+    }
+}
+
+/// Returns a region's built-in rule set for a new poll, with the operator's holidays added.
+pub(crate) fn rules_for_region(ctx: &mut Context<'_>, id: &str) -> Result<String> {
+    load_region_rules(ctx.conn, ctx.holidays, id)
+}

@@ -1,0 +1,397 @@
+//! Creates one-time links for accepting a role or resetting a password.
+
+use yepiao_election::time::DAY_MS;
+use yepiao_store::accounts::invitation::{self, Grant, Invitation, InvitationEndReason};
+use yepiao_store::accounts::{account, company_staff, membership, office};
+use yepiao_store::{TextEnum, text_enum};
+use zeroize::Zeroizing;
+
+use crate::accounts::access::{self, Caller, CommunityAccess, OfficeAccess};
+use crate::accounts::audit::{self, Action};
+use crate::accounts::join::MAX_NAME_LEN;
+use crate::accounts::roles::{Right, Role, handles_votes};
+use crate::accounts::sign_in_log::{self, Origin, SignInEvent};
+use crate::accounts::{committee, roles};
+use crate::base::{column, fields, token};
+use crate::{Context, Error, Refusal, Result};
+
+text_enum! {
+    /// The state of an invitation, as the staff see it.
+    pub enum InvitationState { Open, Used, Withdrawn, Expired }
+}
+
+/// How long an invitation link for a role is valid, in days.
+const ROLE_LINK_TTL_DAYS: i64 = 7;
+/// How long a password reset link is valid, in days.
+const RESET_LINK_TTL_DAYS: i64 = 1;
+/// Whoever may grant this role may also appoint the property company's accounts.
+const COMPANY_RANK: Role = Role::Member;
+
+/// The role offered by an invitation.
+#[derive(Debug)]
+pub struct RoleOffer {
+    pub role: Role,
+    /// The buildings assigned to a canvasser.
+    pub buildings: Vec<String>,
+    /// Whether the person works for the property management company.
+    pub property_staff: bool,
+    /// The name of the invited person.
+    pub name: Option<String>,
+}
+
+/// A new link. Its secret is not stored and cannot be shown again.
+pub struct InvitationLink {
+    pub id: String,
+    /// The secret part of the link.
+    pub secret: Zeroizing<String>,
+    pub expires_at: i64,
+}
+
+struct NewLink<'d> {
+    community: Option<&'d str>,
+    office: Option<&'d str>,
+    role: Grant,
+    account: Option<&'d str>,
+    buildings: String,
+    property_staff: bool,
+    invited_by: Option<&'d str>,
+    name: Option<String>,
+    ttl_days: i64,
+}
+
+fn create_link(ctx: &mut Context<'_>, draft: NewLink<'_>) -> Result<InvitationLink> {
+    let secret = token::generate(ctx.rng);
+    let expires_at = ctx.now.saturating_add(draft.ttl_days.saturating_mul(DAY_MS));
+    let row = Invitation {
+        id: ctx.new_id(),
+        digest: token::sha256_hex(&secret),
+        community_id: draft.community.map(str::to_owned),
+        role: draft.role,
+        account_id: draft.account.map(str::to_owned),
+        buildings: draft.buildings,
+        property_staff: draft.property_staff,
+        invited_by: draft.invited_by.map(str::to_owned),
+        created_at: ctx.now,
+        expires_at,
+        ended: None,
+        name: draft.name,
+        office_id: draft.office.map(str::to_owned),
+    };
+    invitation::add(ctx.conn, &row)?;
+    Ok(InvitationLink { id: row.id, secret, expires_at })
+}
+
+pub fn create_for_role(ctx: &mut Context<'_>, access: &CommunityAccess, offer: RoleOffer) -> Result<InvitationLink> {
+    committee::check_may_change_staff(ctx, access)?;
+    if !access.may_grant(offer.role) {
+        if !access.is_office_staff() || offer.role != Role::Chair {
+            return Err(Refusal::NotSuperior.into());
+        }
+        // An office must not put somebody over an elected committee that is able to work.
+        if let Some(stored) = committee::find_current(ctx, access.community())?
+            && !committee::needs_caretaker(ctx, &stored)?
+        {
+            return Err(Refusal::NoCaretakerNeeded.into());
+        }
+    }
+    let link = create_role_link(ctx, access.community(), Some(&access.caller().account), offer)?;
+    Ok(link)
+}
+
+pub(crate) fn create_role_link(
+    ctx: &mut Context<'_>,
+    community: &str,
+    invited_by: Option<&str>,
+    offer: RoleOffer,
+) -> Result<InvitationLink> {
+    if offer.property_staff && handles_votes(offer.role) {
+        return Err(Refusal::ConflictOfInterest.into());
+    }
+    let buildings = fields::buildings(&offer.buildings)?;
+    if !buildings.is_empty() && offer.role != Role::Canvasser {
+        return Err(Refusal::BuildingsForCanvassers.into());
+    }
+    let buildings = column::to_json("invitations.buildings", &buildings)?;
+    let name = validate_name(offer.name)?;
+    let draft = NewLink {
+        community: Some(community),
+        office: None,
+        role: Grant::Role(offer.role),
+        account: None,
+        buildings,
+        property_staff: offer.property_staff,
+        invited_by,
+        name,
+        ttl_days: ROLE_LINK_TTL_DAYS,
+    };
+    let link = create_link(ctx, draft)?;
+    audit::record(ctx, community, invited_by, Action::Invited, &link.id, &[("role", offer.role.as_str().into())])?;
+    Ok(link)
+}
+
+fn validate_name(name: Option<String>) -> Result<Option<String>, Refusal> {
+    name.filter(|name| !fields::is_blank(name)).map(|name| fields::line("name", &name, MAX_NAME_LEN)).transpose()
+}
+
+/// Invites somebody to answer for the property company.
+pub fn create_for_company(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    buildings: &[String],
+    name: Option<String>,
+) -> Result<InvitationLink> {
+    committee::check_not_under_recall(ctx, access)?;
+    if !access.may_grant(COMPANY_RANK) {
+        return Err(Refusal::NotSuperior.into());
+    }
+    if !buildings.is_empty() {
+        return Err(Refusal::BuildingsForCanvassers.into());
+    }
+    let draft = NewLink {
+        community: Some(access.community()),
+        office: None,
+        role: Grant::PropertyCompany,
+        account: None,
+        buildings: "[]".into(),
+        property_staff: true,
+        invited_by: Some(&access.caller().account),
+        name: validate_name(name)?,
+        ttl_days: ROLE_LINK_TTL_DAYS,
+    };
+    let link = create_link(ctx, draft)?;
+    audit::record_in_community(ctx, access, Action::Invited, &link.id, &[("role", Grant::PropertyCompany.as_str().into())])?;
+    Ok(link)
+}
+
+/// Invites somebody to an office's staff. Only operators may, as with every supervisor.
+pub fn create_for_office(ctx: &mut Context<'_>, access: &OfficeAccess, name: Option<String>) -> Result<InvitationLink> {
+    access::require_operator(access.caller())?;
+    let (office, by) = (access.office().id.as_str(), Some(access.caller().account.as_str()));
+    let draft = NewLink {
+        community: None,
+        office: Some(office),
+        role: Grant::Role(Role::Supervisor),
+        account: None,
+        buildings: "[]".into(),
+        property_staff: false,
+        invited_by: by,
+        name: validate_name(name)?,
+        ttl_days: ROLE_LINK_TTL_DAYS,
+    };
+    let link = create_link(ctx, draft)?;
+    let details = [("role", Role::Supervisor.as_str().into()), ("office", office.into())];
+    audit::record(ctx, audit::SERVICE_CHAIN, by, Action::Invited, &link.id, &details)?;
+    Ok(link)
+}
+
+pub fn office_page(ctx: &mut Context<'_>, access: &OfficeAccess, after: &str, limit: i64) -> Result<Vec<Invitation>> {
+    access::require_operator(access.caller())?;
+    Ok(invitation::office_page(ctx.conn, &access.office().id, after, limit)?)
+}
+
+pub fn withdraw_from_office(ctx: &mut Context<'_>, access: &OfficeAccess, id: &str) -> Result<()> {
+    access::require_operator(access.caller())?;
+    if !invitation::withdraw_from_office(ctx.conn, &access.office().id, id)? {
+        return Err(Error::NotFound);
+    }
+    audit::record(ctx, audit::SERVICE_CHAIN, Some(&access.caller().account), Action::InvitationWithdrawn, id, &[])
+}
+
+/// Creates a password reset link for somebody of an office's staff.
+pub fn create_office_reset(ctx: &mut Context<'_>, access: &OfficeAccess, account_id: &str) -> Result<InvitationLink> {
+    access::require_operator(access.caller())?;
+    if office::list_by_account(ctx.conn, account_id)?.iter().all(|own| own.id != access.office().id) {
+        return Err(Error::NotFound);
+    }
+    if account::by_id(ctx.conn, account_id)?.ok_or(Error::NotFound)?.operator {
+        return Err(Refusal::NotSuperior.into());
+    }
+    let link = create_reset_link(ctx, account_id, Some(access.caller()))?;
+    audit::record(ctx, audit::SERVICE_CHAIN, Some(&access.caller().account), Action::ResetMade, account_id, &[])?;
+    Ok(link)
+}
+
+/// Whether an account is on the staff of any office. No chair is its superior, whatever role it has in that chair's estate.
+fn works_for_office(ctx: &mut Context<'_>, account: &str) -> Result<bool> {
+    Ok(!office::list_by_account(ctx.conn, account)?.is_empty())
+}
+
+/// Each community in which an account works, with the role that somebody must be able to grant in order to be its superior.
+fn list_ranks(ctx: &mut Context<'_>, account: &str) -> Result<Vec<(String, Role)>> {
+    let roles = membership::list_by_account(ctx.conn, account)?.into_iter().map(|row| (row.community_id, row.role));
+    let companies = company_staff::list_communities(ctx.conn, account)?.into_iter().map(|community| (community, COMPANY_RANK));
+    Ok(roles.chain(companies).collect())
+}
+
+/// Invites an operator, unless one has an account. Earlier links are withdrawn: they may still stand in some terminal.
+pub fn create_for_first_operator(ctx: &mut Context<'_>) -> Result<Option<InvitationLink>> {
+    if !account::operators(ctx.conn)?.is_empty() {
+        return Ok(None);
+    }
+    invitation::withdraw_operator_links(ctx.conn)?;
+    create_from_cli(ctx, None, None).map(Some)
+}
+
+/// Creates an invitation from the command line: for an operator, or for the first chair of a community.
+pub fn create_from_cli(ctx: &mut Context<'_>, community: Option<&str>, role: Option<Role>) -> Result<InvitationLink> {
+    match (community, role) {
+        (None, None) => {
+            let empty_list = || "[]".to_owned();
+            let draft = NewLink {
+                community: None,
+                office: None,
+                role: Grant::Operator,
+                account: None,
+                buildings: empty_list(),
+                property_staff: false,
+                invited_by: None,
+                name: None,
+                ttl_days: ROLE_LINK_TTL_DAYS,
+            };
+            let link = create_link(ctx, draft)?;
+            let details = [("role", Grant::Operator.as_str().into())];
+            audit::record(ctx, audit::SERVICE_CHAIN, None, Action::Invited, &link.id, &details)?;
+            Ok(link)
+        }
+        (Some(community), Some(role)) => {
+            yepiao_store::accounts::community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
+            create_role_link(ctx, community, None, RoleOffer { role, buildings: Vec::new(), property_staff: false, name: None })
+        }
+        _ => Err(Error::NotFound),
+    }
+}
+
+/// Creates a password reset link for a staff member. The caller must be allowed to grant every role that the account has in any
+/// community. Otherwise a chair could take over an account that has more rights elsewhere.
+pub fn create_reset(ctx: &mut Context<'_>, access: &CommunityAccess, account_id: &str) -> Result<InvitationLink> {
+    committee::check_may_change_staff(ctx, access)?;
+    committee::guards::check_may_displace(ctx, access, account_id)?;
+    let ranks = list_ranks(ctx, account_id)?;
+    if ranks.iter().all(|(community, _)| community != access.community()) {
+        return Err(Error::NotFound);
+    }
+    let account = account::by_id(ctx.conn, account_id)?.ok_or(Error::NotFound)?;
+    let may_grant_all = ranks.iter().all(|(community, role)| {
+        let in_scope = community == access.community() || access.caller().is_operator;
+        in_scope && access.may_grant(*role)
+    });
+    if account.operator || !may_grant_all || (!access.caller().is_operator && works_for_office(ctx, account_id)?) {
+        return Err(Refusal::NotSuperior.into());
+    }
+    let link = create_reset_link(ctx, account_id, Some(access.caller()))?;
+    audit::record_in_community(ctx, access, Action::ResetMade, account_id, &[])?;
+    Ok(link)
+}
+
+/// Creates a password reset link for the account with this login. This is used from the command line and works for any account.
+pub fn create_cli_reset_link(ctx: &mut Context<'_>, login: &str) -> Result<InvitationLink> {
+    let login = fields::login(login)?;
+    let account = account::by_login(ctx.conn, &login)?.ok_or(Error::NotFound)?;
+    let link = create_reset_link(ctx, &account.id, None)?;
+    audit::record(ctx, audit::SERVICE_CHAIN, None, Action::ResetMade, &account.id, &[])?;
+    Ok(link)
+}
+
+fn create_reset_link(ctx: &mut Context<'_>, account_id: &str, invited_by: Option<&Caller>) -> Result<InvitationLink> {
+    // Only the newest link is valid. The lock ensures that the second of two concurrent calls withdraws the first call's link.
+    account::lock(ctx.conn, account_id)?;
+    invitation::withdraw_reset_links(ctx.conn, account_id)?;
+    sign_in_log::record(ctx, Some(account_id), SignInEvent::ResetLink, &Origin::default(), None)?;
+    let draft = NewLink {
+        community: None,
+        office: None,
+        role: Grant::Reset,
+        account: Some(account_id),
+        buildings: "[]".into(),
+        property_staff: false,
+        invited_by: invited_by.map(|caller| caller.account.as_str()),
+        name: None,
+        ttl_days: RESET_LINK_TTL_DAYS,
+    };
+    create_link(ctx, draft)
+}
+
+/// Withdraws an unused invitation.
+pub fn withdraw(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<()> {
+    committee::check_may_change_staff(ctx, access)?;
+    let grant = invitation::find_grant(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
+    if !access.has_right(Right::Staff) && grant != Grant::Role(Role::Chair) {
+        return Err(Refusal::NotSuperior.into());
+    }
+    if !invitation::withdraw(ctx.conn, access.community(), id)? {
+        return Err(Error::NotFound);
+    }
+    audit::record_in_community(ctx, access, Action::InvitationWithdrawn, id, &[])
+}
+
+pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, after: &str, limit: i64) -> Result<Vec<Invitation>> {
+    let mut invitations = invitation::page(ctx.conn, access.community(), after, limit)?;
+    for invitation in &mut invitations {
+        withdraw_if_unauthorised(ctx, invitation)?;
+    }
+    Ok(invitations)
+}
+
+/// The state of an invitation at this time.
+pub const fn state(invitation: &Invitation, now: i64) -> InvitationState {
+    match invitation.ended {
+        Some(InvitationEndReason::Used) => InvitationState::Used,
+        Some(InvitationEndReason::Withdrawn) => InvitationState::Withdrawn,
+        None if invitation.expires_at <= now => InvitationState::Expired,
+        None => InvitationState::Open,
+    }
+}
+
+/// Marks a link as withdrawn if its creator no longer has the right to create it. Otherwise a dismissed staff member could use
+/// their own link to regain access.
+pub(crate) fn withdraw_if_unauthorised(ctx: &mut Context<'_>, link: &mut Invitation) -> Result<()> {
+    if link.ended.is_none() && !is_inviter_authorised(ctx, link)? {
+        link.ended = Some(InvitationEndReason::Withdrawn);
+    }
+    Ok(())
+}
+
+fn is_inviter_authorised(ctx: &mut Context<'_>, link: &Invitation) -> Result<bool> {
+    // Links created from the command line have no inviter. Access to the machine is sufficient authorisation.
+    let Some(inviter) = &link.invited_by else { return Ok(true) };
+    if account::by_id(ctx.conn, inviter)?.is_some_and(|account| account.operator) {
+        return Ok(true);
+    }
+    // A member whose recall is public may invite nobody, so their earlier links rest until it ends.
+    if let Some(community) = &link.community_id
+        && committee::guards::is_under_recall(ctx, community, inviter)?
+    {
+        return Ok(false);
+    }
+    if let Some(community) = &link.community_id
+        && let Some(inviter_role) = committee::find_inviter(ctx, community, &link.id)?
+    {
+        return Ok(matches!(inviter_role, committee::Inviter::Chair) || committee::sides::supervises(ctx, community, inviter)?);
+    }
+    if let Some(community) = &link.community_id
+        && link.role == Grant::Role(Role::Chair)
+    {
+        return access::is_office_staff(ctx, inviter, community);
+    }
+    // The account may have joined an office after a chair made the link for its password.
+    if let Some(account) = &link.account_id
+        && works_for_office(ctx, account)?
+    {
+        return Ok(false);
+    }
+    let roles: Vec<(String, Role)> = match (&link.account_id, &link.community_id, link.role) {
+        (Some(account), ..) => list_ranks(ctx, account)?,
+        (None, Some(community), Grant::PropertyCompany) => vec![(community.clone(), COMPANY_RANK)],
+        (None, Some(community), Grant::Role(role)) => vec![(community.clone(), role)],
+        (None, ..) => return Ok(false),
+    };
+    for (community, role) in roles {
+        let inviter_memberships = membership::list_in_community(ctx.conn, &community, inviter)?;
+        if !inviter_memberships.iter().any(|membership| roles::may_grant(membership.role, role))
+            || (link.community_id.is_none() && committee::guards::is_under_recall(ctx, &community, inviter)?)
+        {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}

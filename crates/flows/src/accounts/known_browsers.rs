@@ -1,0 +1,36 @@
+//! Remembers the browsers on which an account has given a code, so that they need only the password for a while.
+
+use yepiao_election::time::DAY_MS;
+use yepiao_store::Millis;
+use yepiao_store::accounts::known_browser::{self, KnownBrowser};
+use zeroize::Zeroizing;
+
+use crate::base::token;
+use crate::{Context, Result};
+
+/// How long a browser is remembered, in milliseconds. Signing in does not extend it.
+const TTL_MS: Millis = 30 * DAY_MS;
+
+/// What a browser keeps to be known again.
+pub struct BrowserSecret {
+    pub secret: Zeroizing<String>,
+    pub expires_at: Millis,
+}
+
+/// Returns the new browser's id and secret.
+pub(super) fn remember(ctx: &mut Context<'_>, account: &str) -> Result<(String, BrowserSecret)> {
+    let (secret, expires_at) = (token::generate(ctx.rng), ctx.now.saturating_add(TTL_MS));
+    let row = KnownBrowser { id: token::sha256_hex(&secret), account_id: account.to_owned(), expires_at };
+    known_browser::add(ctx.conn, &row)?;
+    Ok((row.id, BrowserSecret { secret, expires_at }))
+}
+
+/// The id of the browser with this secret, if the account knows it.
+pub(super) fn find(ctx: &mut Context<'_>, account: &str, secret: Option<&str>) -> Result<Option<String>> {
+    let Some(id) = secret.map(token::sha256_hex) else { return Ok(None) };
+    Ok(known_browser::contains(ctx.conn, &id, account, ctx.now)?.then_some(id))
+}
+
+pub(crate) fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
+    Ok(known_browser::delete_expired(ctx.conn, ctx.now)?)
+}

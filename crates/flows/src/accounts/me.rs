@@ -1,0 +1,121 @@
+//! The caller's own account.
+
+use std::collections::BTreeSet;
+
+use yepiao_store as store;
+use yepiao_store::accounts::membership::Role;
+use yepiao_store::accounts::{account, company_staff, membership, office};
+use zeroize::Zeroizing;
+
+use crate::accounts::access::Caller;
+use crate::accounts::audit::{self, Action};
+use crate::accounts::join::PHONE_COLUMN;
+use crate::accounts::{committee, second_factor, staff};
+use crate::base::fields::{self, MAX_NAME_LEN, accept_all};
+use crate::{Context, Refusal, Result, StorageLocation};
+
+/// What people may change about their own account, apart from the password.
+pub struct Profile {
+    pub name: String,
+    pub phone: Option<Zeroizing<String>>,
+}
+
+/// The codes for a change of phone, which count only while the second factor is on.
+pub struct PhoneCodes {
+    /// The code that went to the number that the account has.
+    pub old: Option<Zeroizing<String>>,
+    /// The code that went to the number that it is to have.
+    pub new: Option<Zeroizing<String>>,
+}
+
+/// Returns the caller's profile and its version.
+pub fn get_profile(ctx: &mut Context<'_>, caller: &Caller) -> Result<(Profile, i64)> {
+    load_profile(ctx, &caller.account)
+}
+
+pub(super) fn load_profile(ctx: &mut Context<'_>, id: &str) -> Result<(Profile, i64)> {
+    let row = account::by_id(ctx.conn, id)?.ok_or(Refusal::SessionEnded)?;
+    let phone = row.phone.map(|sealed| ctx.vault.open_text(StorageLocation(PHONE_COLUMN, id), &sealed)).transpose()?;
+    Ok((Profile { name: row.name, phone }, row.version))
+}
+
+/// Replaces the caller's profile. A refused code is returned inside `Ok`, so that the attempt is counted.
+pub fn update_profile(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    version: i64,
+    input: &Profile,
+    codes: &PhoneCodes,
+) -> Result<Result<(), Refusal>> {
+    let name = fields::line("name", &input.name, MAX_NAME_LEN);
+    let phone = input.phone.as_ref().map(|phone| fields::phone(phone).map(Zeroizing::new)).transpose();
+    accept_all!(name, phone);
+    if get_profile(ctx, caller)?.0.name != name {
+        committee::guards::note_renaming(ctx, &caller.account)?;
+    }
+    // A sign-in also locks the account before its codes.
+    account::lock(ctx.conn, &caller.account)?;
+    let (before, current_version) = get_profile(ctx, caller)?;
+    if version != current_version {
+        return Err(Refusal::Stale.into());
+    }
+    if phone != before.phone
+        && second_factor::is_on(ctx)?
+        && let Err(refusal) =
+            second_factor::check_phone_change(ctx, &caller.account, phone.as_deref().map(String::as_str), codes)?
+    {
+        return Ok(Err(refusal));
+    }
+    save_profile(ctx, &caller.account, Some(&caller.account), &Profile { name, phone }).map(Ok)
+}
+
+/// Gives a locked account a phone that is already checked. `by` is `None` on the command line.
+pub(super) fn set_phone(ctx: &mut Context<'_>, id: &str, by: Option<&str>, phone: Zeroizing<String>) -> Result<()> {
+    let (before, _) = load_profile(ctx, id)?;
+    save_profile(ctx, id, by, &Profile { name: before.name, phone: Some(phone) })
+}
+
+/// Saves the profile of a locked account. Lists show the current name, so every community in which it works logs the change.
+fn save_profile(ctx: &mut Context<'_>, id: &str, by: Option<&str>, Profile { name, phone }: &Profile) -> Result<()> {
+    let (before, version) = load_profile(ctx, id)?;
+    let location = StorageLocation(PHONE_COLUMN, id);
+    let sealed = phone.as_ref().map(|phone| ctx.vault.seal(ctx.rng, location, phone.as_bytes())).transpose()?;
+    if !account::set_profile(ctx.conn, id, version, name, sealed.as_deref())? {
+        return Err(Refusal::Stale.into());
+    }
+    let memberships = membership::list_by_account(ctx.conn, id)?;
+    let companies = company_staff::list_communities(ctx.conn, id)?;
+    // An office has many estates. Only those in whose log the account stands show its name.
+    let is_office_staff = !office::list_by_account(ctx.conn, id)?.is_empty();
+    let visited = if is_office_staff { store::accounts::audit::chains_by_account(ctx.conn, id)? } else { Vec::new() };
+    let mut communities: BTreeSet<&str> =
+        memberships.iter().map(|row| &row.community_id).chain(&companies).chain(&visited).map(String::as_str).collect();
+    communities.remove(audit::SERVICE_CHAIN);
+    let phone_action = if by.is_some() { Action::PhoneChanged } else { Action::PhoneReplaced };
+    let changes = [(Action::NameChanged, *name != before.name), (phone_action, *phone != before.phone)];
+    for chain in communities.into_iter().chain([audit::SERVICE_CHAIN]) {
+        for (action, _) in changes.into_iter().filter(|(_, is_changed)| *is_changed) {
+            audit::record(ctx, chain, by, action, id, &[])?;
+        }
+    }
+    Ok(())
+}
+
+/// A role of the caller in a community.
+pub struct CommunityRole {
+    pub community: String,
+    pub role: Role,
+    /// The buildings assigned to a canvasser.
+    pub buildings: Vec<String>,
+}
+
+pub fn roles(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<CommunityRole>> {
+    let memberships = membership::list_by_account(ctx.conn, &caller.account)?;
+    memberships
+        .into_iter()
+        .map(|row| {
+            let buildings = staff::parse_buildings(&row.buildings)?;
+            Ok(CommunityRole { community: row.community_id, role: row.role, buildings })
+        })
+        .collect()
+}

@@ -1,0 +1,236 @@
+//! Roles, their rights, and which roles exclude each other. This module has only the rules and no database access.
+
+use serde::{Deserialize, Serialize};
+pub use yepiao_store::accounts::membership::Role;
+
+/// A right that roles can have.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Right {
+    /// See the community.
+    See,
+    /// Change the community's data. An office's staff have this right too.
+    Change,
+    SeeStaff,
+    /// Assign buildings, reset passwords and remove roles, within the limits of [`Role::may_grant`].
+    Staff,
+    /// Make, list and withdraw invitations. An office's staff have this right too, for chairs.
+    Invite,
+    /// See a staff member's contact data. Each access is logged.
+    SeeContacts,
+    /// See nominations. Each access to personal data is logged.
+    SeeNominations,
+    /// Record and review nominations.
+    ReviewNominations,
+    /// See owners' claims. Each access to personal data is logged.
+    SeeClaims,
+    /// Confirm and reject owners' claims.
+    DecideClaims,
+    ReadAudit,
+    /// See how many voters voted and how many have a slip, per building and stair. Canvassers see only their own buildings.
+    SeeTurnout,
+    /// Record the delivery of slips. Canvassers may do this only in their own buildings.
+    DeliverSlips,
+    /// Confirm a voter's identity.
+    Attest,
+    /// Print, issue, receive and count paper ballots, in polls for which the person was appointed.
+    HandlePapers,
+    /// Hand over paper ballots, in polls for which the person was appointed.
+    HandOverPapers,
+    /// See how many paper ballots are at each stage, and the progress of their count.
+    SeePapers,
+    /// Read the lines of named lists with their names. Each reading is logged.
+    SeeLines,
+    /// Enter lines in named lists for owners. Canvassers may do this only in their own buildings.
+    EnterLines,
+    /// See the totals of petitions that were handed in.
+    SeePetitions,
+    /// See all petitions, and read who signed them.
+    SeePetitioners,
+    /// See mandates (proxies, guardians, assisted voting), with masked names. Canvassers see only their own buildings.
+    SeeMandates,
+    /// See and download the documents filed with the office. Each download is logged.
+    SeeFiling,
+    /// See whether messages were delivered, but not their phone numbers or texts.
+    SeeMessages,
+    /// Send a test message to one's own phone.
+    TryMessages,
+    /// Record where a notice is posted, and see the photos.
+    PostNotices,
+    /// See the committee's terms, with the members' flats.
+    SeeTerm,
+    /// Enter a committee, record its changes, and pass its roles on.
+    KeepTerm,
+    /// Create polls and edit their questions.
+    Prepare,
+    /// Change a poll's state, and choose its rules and staff.
+    Conduct,
+    /// See objections. Each access to the objector's data is logged.
+    SeeObjections,
+    AnswerObjections,
+    /// See when and how the ballots of a flat came, after an objection about it. Each access is logged.
+    SeeCastDetails,
+    /// Read, assign and answer issues and objections to named lists. Each access to the raiser's data is logged.
+    HandleIssues,
+    /// Import rolls: upload files, make decisions on their rows and complete imports.
+    ImportRoll,
+    /// See imports, with personal data masked.
+    SeeImports,
+    /// See the versions of the roll in their public form.
+    SeeRoll,
+    /// See units with masked names. Canvassers see only their own buildings.
+    SeeUnits,
+    /// See a unit's owners and their contact data. Each access is logged. Canvassers see only names, and only in their buildings.
+    LookAtOwners,
+    /// Download a record that is no longer public. Each download is logged.
+    ReadRecord,
+    /// See what is going to be erased, and why erasure is on hold.
+    SeeErasures,
+    /// Put erasure on hold because of a dispute, and end the hold.
+    HoldErasure,
+    /// Take a public text down. Some texts need a caller who is not on the committee.
+    TakeDown,
+    /// Read the copies of what was taken down. Each access is logged.
+    ReadTakenDown,
+}
+
+impl Right {
+    /// Whether this right can still be used after a poll's personal data are erased.
+    pub(crate) const fn applies_after_erasure(self) -> bool {
+        matches!(self, Self::See | Self::SeeObjections)
+    }
+}
+
+pub const fn has_right(role: Role, right: Right) -> bool {
+    match right {
+        Right::See | Right::ReadRecord => true,
+        Right::SeeErasures => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
+        Right::HoldErasure => matches!(role, Role::Chair | Role::Supervisor),
+        Right::SeeStaff => !matches!(role, Role::Canvasser),
+        Right::Change | Right::Staff | Right::Invite | Right::Conduct | Right::TryMessages => matches!(role, Role::Chair),
+        Right::Prepare | Right::AnswerObjections | Right::DecideClaims | Right::ReviewNominations => {
+            matches!(role, Role::Chair | Role::Member)
+        }
+        Right::SeeContacts | Right::SeeObjections | Right::SeeClaims | Right::SeeNominations | Right::SeeMessages => {
+            matches!(role, Role::Chair | Role::Member | Role::Supervisor)
+        }
+        // Supervisors answer for the residents' committee and the party branch.
+        Right::HandleIssues => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
+        Right::PostNotices => !matches!(role, Role::Teller | Role::Auditor),
+        Right::SeeTerm => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
+        Right::KeepTerm => matches!(role, Role::Chair | Role::Supervisor),
+        Right::ImportRoll => matches!(role, Role::Chair | Role::Member),
+        Right::SeeImports => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
+        Right::SeeRoll => !matches!(role, Role::Canvasser),
+        Right::SeeUnits => !matches!(role, Role::Auditor),
+        Right::LookAtOwners => matches!(role, Role::Chair | Role::Member | Role::Supervisor | Role::Canvasser),
+        Right::DeliverSlips => !matches!(role, Role::Supervisor | Role::Auditor),
+        Right::SeeTurnout => !matches!(role, Role::Auditor),
+        Right::Attest | Right::HandOverPapers => handles_votes(role),
+        Right::HandlePapers => matches!(role, Role::Teller),
+        Right::SeeLines | Right::SeePetitions => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
+        Right::SeePetitioners | Right::SeeCastDetails | Right::ReadTakenDown => matches!(role, Role::Supervisor),
+        Right::TakeDown => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
+        Right::EnterLines => matches!(role, Role::Chair | Role::Member | Role::Canvasser),
+        Right::SeeMandates => !matches!(role, Role::Auditor),
+        Right::SeeFiling => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
+        Right::SeePapers => !matches!(role, Role::Canvasser),
+        Right::ReadAudit => matches!(role, Role::Chair | Role::Supervisor | Role::Auditor),
+    }
+}
+
+/// Whether a person with this role may grant and remove the role `other`. No role may appoint a chair or a
+/// supervisor, so that nobody appoints their own superior.
+pub(crate) const fn may_grant(role: Role, other: Role) -> bool {
+    matches!(role, Role::Chair) && !matches!(other, Role::Chair | Role::Supervisor)
+}
+
+/// Whether an operator has this right in every community. Operators may set up a community and appoint the people responsible,
+/// but may not see personal data. They only run the server; the owners run the election.
+pub(crate) const fn operator_has_right(right: Right) -> bool {
+    matches!(
+        right,
+        Right::See
+            | Right::Change
+            | Right::SeeStaff
+            | Right::Staff
+            | Right::Invite
+            | Right::SeeMessages
+            | Right::TryMessages
+            | Right::TakeDown
+    )
+}
+
+/// Whether this role handles slips, ballots or counts. People with an interest in the outcome must not have it.
+pub(crate) const fn handles_votes(role: Role) -> bool {
+    matches!(role, Role::Teller | Role::Canvasser)
+}
+
+/// Why somebody must not be teller or canvasser of a poll.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Exclusion {
+    /// The person is a candidate in this poll.
+    Candidate,
+    /// The person works for the property management company.
+    PropertyStaff,
+}
+
+/// Whether somebody may be teller or canvasser of a poll.
+pub(crate) const fn check_eligible(is_candidate: bool, property_staff: bool) -> Result<(), Exclusion> {
+    match (is_candidate, property_staff) {
+        (true, _) => Err(Exclusion::Candidate),
+        (_, true) => Err(Exclusion::PropertyStaff),
+        (false, false) => Ok(()),
+    }
+}
+
+/// The roles that somebody must give up before becoming a candidate: those that prepare or count the election.
+pub(crate) fn roles_barring_candidacy(roles: &[Role]) -> Vec<Role> {
+    roles.iter().copied().filter(|role| matches!(role, Role::Chair | Role::Member) || handles_votes(*role)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use yepiao_store::TextEnum as _;
+
+    use super::*;
+
+    #[test]
+    fn words_are_read_back() {
+        for &role in Role::ALL {
+            assert_eq!(Role::parse(role.as_str()), Some(role));
+        }
+        assert_eq!(Role::parse("operator"), None);
+    }
+
+    #[test]
+    fn nobody_makes_the_own_superior() {
+        for &role in Role::ALL {
+            assert!(!may_grant(role, Role::Chair) && !may_grant(role, Role::Supervisor), "{role:?}");
+            assert_eq!(may_grant(role, Role::Teller), role == Role::Chair, "{role:?}");
+        }
+    }
+
+    #[test]
+    fn the_operator_sees_no_personal_data() {
+        for right in
+            [Right::SeeContacts, Right::ReadAudit, Right::SeeImports, Right::SeeRoll, Right::SeeUnits, Right::LookAtOwners]
+        {
+            assert!(!operator_has_right(right), "{right:?}");
+        }
+    }
+
+    #[test]
+    fn candidates_and_property_staff_handle_no_votes() {
+        assert_eq!(check_eligible(false, false), Ok(()));
+        assert_eq!(check_eligible(true, false), Err(Exclusion::Candidate));
+        assert_eq!(check_eligible(true, true), Err(Exclusion::Candidate));
+        assert_eq!(check_eligible(false, true), Err(Exclusion::PropertyStaff));
+    }
+
+    #[test]
+    fn who_prepares_or_counts_leaves_before_standing() {
+        let roles = [Role::Member, Role::Auditor, Role::Canvasser];
+        assert_eq!(roles_barring_candidacy(&roles), [Role::Member, Role::Canvasser]);
+        assert!(roles_barring_candidacy(&[Role::Supervisor, Role::Auditor]).is_empty());
+    }
+}

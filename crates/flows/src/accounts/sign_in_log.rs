@@ -1,0 +1,106 @@
+//! The log of sign-ins, failures and lock-outs. It has network addresses, which must be erased in time, so it is no part of the
+//! [`audit`](super::audit) chains.
+
+use serde::{Deserialize, Serialize};
+use yepiao_election::time::DAY_MS;
+use yepiao_store::Millis;
+use yepiao_store::accounts::account;
+pub use yepiao_store::accounts::sign_in::SignInEvent;
+use yepiao_store::accounts::sign_in::{self, SignIn};
+
+use crate::accounts::access::{self, Caller};
+use crate::base::expiry::SIGN_IN_RETENTION_DAYS;
+use crate::{Context, Result, StorageLocation};
+
+const ORIGIN_COLUMN: &str = "sign_ins.origin";
+/// Sorts after every UUID, in every collation.
+const LAST_ID: &str = "z";
+
+/// Where a request came from.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub struct Origin {
+    /// The network address.
+    pub address: Option<String>,
+    /// What the client calls itself.
+    pub client: Option<String>,
+}
+
+/// An entry as it is shown.
+pub struct LoggedSignIn {
+    pub id: String,
+    pub at: Millis,
+    pub event: SignInEvent,
+    /// `None` if there is no such login.
+    pub login: Option<String>,
+    pub origin: Origin,
+    /// Whether it opened the session of the caller.
+    pub is_current: bool,
+}
+
+/// PowerShell begins its name as a browser does.
+fn is_browser(client: &str) -> bool {
+    client.starts_with("Mozilla/") && !client.contains("PowerShell")
+}
+
+pub(crate) fn record(
+    ctx: &mut Context<'_>,
+    account: Option<&str>,
+    event: SignInEvent,
+    origin: &Origin,
+    session: Option<&str>,
+) -> Result<()> {
+    let id = ctx.new_id();
+    let row = SignIn {
+        account_id: account.map(str::to_owned),
+        at: ctx.now,
+        event,
+        from_browser: origin.client.as_ref().is_some_and(|client| is_browser(client)),
+        origin: ctx.vault.seal_json(ctx.rng, StorageLocation(ORIGIN_COLUMN, &id), origin)?,
+        session_id: session.map(str::to_owned),
+        id,
+    };
+    Ok(sign_in::add(ctx.conn, &row)?)
+}
+
+/// The caller's own entries before the id `before`, newest first. `before` is empty for the first page.
+pub fn own_page(ctx: &mut Context<'_>, caller: &Caller, before: &str, limit: i64) -> Result<Vec<LoggedSignIn>> {
+    load_page(ctx, caller, Some(&caller.account), before, limit)
+}
+
+/// Like [`own_page`], for operators: the entries of one login, or all.
+pub fn page(ctx: &mut Context<'_>, caller: &Caller, login: Option<&str>, before: &str, limit: i64) -> Result<Vec<LoggedSignIn>> {
+    access::require_operator(caller)?;
+    let Some(login) = login else { return load_page(ctx, caller, None, before, limit) };
+    match account::by_login(ctx.conn, &login.trim().to_lowercase())? {
+        Some(account) => load_page(ctx, caller, Some(&account.id), before, limit),
+        None => Ok(Vec::new()),
+    }
+}
+
+fn load_page(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    account: Option<&str>,
+    before: &str,
+    limit: i64,
+) -> Result<Vec<LoggedSignIn>> {
+    let rows = sign_in::page(ctx.conn, account, if before.is_empty() { LAST_ID } else { before }, limit)?;
+    let ids: Vec<&str> = rows.iter().filter_map(|row| row.account_id.as_deref()).collect();
+    let logins = account::logins(ctx.conn, &ids)?;
+    rows.into_iter()
+        .map(|row| {
+            Ok(LoggedSignIn {
+                at: row.at,
+                event: row.event,
+                login: row.account_id.and_then(|id| logins.get(&id).cloned()),
+                origin: ctx.vault.open_json(StorageLocation(ORIGIN_COLUMN, &row.id), &row.origin)?,
+                is_current: row.session_id.as_ref() == Some(&caller.session),
+                id: row.id,
+            })
+        })
+        .collect()
+}
+
+pub(crate) fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
+    Ok(sign_in::delete_before(ctx.conn, ctx.now.saturating_sub(SIGN_IN_RETENTION_DAYS.saturating_mul(DAY_MS)))?)
+}

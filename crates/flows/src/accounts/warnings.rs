@@ -1,0 +1,91 @@
+//! Accounts of an estate that its supervisors should ask about: those that looked at many people's data in a day, and those that
+//! outlived their term. Neither is refused anything: both can be honest work, and an estate may have nobody else.
+
+use std::collections::BTreeSet;
+
+use yepiao_election::time::DAY_MS;
+use yepiao_store::Millis;
+use yepiao_store::accounts::{account, community, look, membership};
+
+use crate::accounts::audit::Action;
+use crate::accounts::roles::Role;
+use crate::accounts::{committee, communities};
+use crate::{CommunityAccess, Context, Error, Refusal, Result};
+
+/// So many looks within 24 hours are many.
+const MANY_LOOKS: usize = 30;
+/// How long they are shown, in milliseconds.
+const LOOKBACK_MS: Millis = 7 * DAY_MS;
+/// At most so many of an account's newest looks are read.
+const MAX_LOOKS_READ: i64 = 2000;
+/// The looks that show one person's phone number.
+const LOOKS: [Action; 4] = [Action::LookedAtUnit, Action::LookedAtRow, Action::LookedAtClaim, Action::LookedAtContact];
+
+/// An account that looked at many people's data.
+pub struct ManyLooks {
+    pub name: String,
+    /// Its looks in the last seven days.
+    pub count: i64,
+    /// When the 24 hours began.
+    pub began_at: Millis,
+}
+
+pub struct Warnings {
+    pub many_looks: Vec<ManyLooks>,
+    /// The names of chairs and members whose term has ended.
+    pub outlived: Vec<String>,
+}
+
+pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Warnings> {
+    if !access.roles().contains(&Role::Supervisor) {
+        return Err(Refusal::Forbidden.into());
+    }
+    Ok(Warnings { many_looks: list_many_looks(ctx, access)?, outlived: list_outlived(ctx, access.community())? })
+}
+
+fn list_many_looks(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<ManyLooks>> {
+    let (actions, since) = (LOOKS.map(Action::as_str), ctx.now.saturating_sub(LOOKBACK_MS));
+    let mut found = Vec::new();
+    for (id, count) in look::count_by_account(ctx.conn, access.community(), &actions, since)? {
+        let Some(id) = id.filter(|id| *id != access.caller().account) else { continue };
+        if usize::try_from(count)? < MANY_LOOKS {
+            continue;
+        }
+        let newest_first = look::list_times(ctx.conn, (access.community(), &id), &actions, since, MAX_LOOKS_READ)?;
+        let began_at = newest_first.windows(MANY_LOOKS).rev().find_map(|looks| {
+            let (last, first) = looks.first().zip(looks.last())?;
+            (last.saturating_sub(*first) < DAY_MS).then_some(*first)
+        });
+        if let Some(began_at) = began_at {
+            let name = account::by_id(ctx.conn, &id)?.map(|account| account.name).unwrap_or_default();
+            found.push(ManyLooks { name, count, began_at });
+        }
+    }
+    Ok(found)
+}
+
+/// After a term's end, these are all who had a role then, and whom they brought in since. During a term, they are the members of the
+/// previous committee who have no seat now. A caretaker is never one.
+fn list_outlived(ctx: &mut Context<'_>, community_id: &str) -> Result<Vec<String>> {
+    let mut terms = committee::list_terms(ctx, community_id, i64::MAX, 2)?.into_iter().map(|stored| stored.term);
+    let Some(current) = terms.next() else { return Ok(Vec::new()) };
+    let estate = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
+    let mut staff = membership::page(ctx.conn, community_id, ("", ""), i64::MAX)?;
+    staff.retain(|row| matches!(row.membership.role, Role::Chair | Role::Member));
+    staff.retain(|row| !current.is_caretaker(&row.membership.account_id));
+    let mut outlived = BTreeSet::new();
+    if current.has_ended(communities::local_date(&estate, ctx.now)?) {
+        staff.sort_by_key(|row| row.membership.granted_at);
+        for held in staff.iter().map(|row| &row.membership) {
+            let is_from_term = !current.has_ended(communities::local_date(&estate, held.granted_at)?);
+            if is_from_term || held.granted_by.as_ref().is_some_and(|by| outlived.contains(by)) {
+                outlived.insert(held.account_id.clone());
+            }
+        }
+    } else if let Some(previous) = terms.next() {
+        let accounts = previous.members.into_iter().filter_map(|member| member.account);
+        outlived.extend(accounts.filter(|account| current.find_seat(account).is_none()));
+    }
+    // Removing names each account once, even if it has both roles.
+    Ok(staff.into_iter().filter(|row| outlived.remove(&row.membership.account_id)).map(|row| row.name).collect())
+}

@@ -1,0 +1,60 @@
+//! The limits on SMS and files. A limit that an operator has set on the page 系统 goes before the option, and one for a single
+//! estate goes before the one for all.
+
+pub use yepiao_store::base::budget_limit::LimitName;
+use yepiao_store::base::budget_limit::{self, SERVICE_SCOPE, StoredLimit};
+use yepiao_store::{Connection, StoreError};
+
+/// The largest value of any limit.
+pub const MAX_LIMIT: i64 = 100_000_000;
+
+/// The values of all limits.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Limits {
+    /// The SMS of the whole service in a day.
+    pub sms_per_day: i64,
+    /// The SMS of one estate in a day.
+    pub sms_per_estate: i64,
+    /// The codes to typed numbers that one network address can ask for in an hour.
+    pub sms_per_address: i64,
+    /// The files of one estate, in MiB.
+    pub estate_mib: i64,
+    /// The size that the database may reach, in MiB. It is for a disk that the service cannot measure.
+    pub database_mib: Option<i64>,
+}
+
+impl Limits {
+    /// An estate of 30,000 flats can vote in one day, and five of them on the same day.
+    pub const DEFAULT: Self =
+        Self { sms_per_day: 1_000_000, sms_per_estate: 200_000, sms_per_address: 30, estate_mib: 4096, database_mib: None };
+
+    /// These limits with those of `stored` that apply to an estate, or to [`SERVICE_SCOPE`].
+    pub(crate) fn with_stored(mut self, stored: &[StoredLimit], estate: &str) -> Self {
+        for scope in [SERVICE_SCOPE, estate] {
+            for limit in stored.iter().filter(|limit| limit.scope == scope) {
+                match limit.name {
+                    LimitName::SmsPerDay => self.sms_per_day = limit.amount,
+                    LimitName::SmsPerEstate => self.sms_per_estate = limit.amount,
+                    LimitName::EstateMib => self.estate_mib = limit.amount,
+                    LimitName::DatabaseMib => self.database_mib = Some(limit.amount),
+                }
+            }
+        }
+        self
+    }
+
+    /// Like [`Self::with_stored`], and reads the stored limits itself.
+    pub fn load_for(self, conn: &mut Connection, estate: &str) -> Result<Self, StoreError> {
+        Ok(self.with_stored(&budget_limit::list_for(conn, estate)?, estate))
+    }
+}
+
+/// The amount from which the operator is told that a limit is nearly reached: four fifths.
+pub(crate) const fn warning_level(limit: i64) -> i64 {
+    limit.saturating_sub(limit.div_euclid(5))
+}
+
+/// Converts MiB to bytes.
+pub(crate) const fn mib_to_bytes(mib: i64) -> i64 {
+    mib.saturating_mul(1 << 20)
+}

@@ -1,0 +1,228 @@
+//! Validates, stores, reads and deletes uploaded photos and scans.
+//!
+//! Every file belongs to one object in the community, which determines who may see it. Files are sealed by the vault, and their
+//! size and number per object are limited. Images are always re-encoded ([`ImageEncoder`]) before they are stored, which removes the
+//! location, the author, embedded files and malformed data. PDF files are stored unchanged.
+
+mod advice;
+mod media;
+pub mod room;
+
+pub use media::MediaType;
+use ring::digest::{SHA256, digest};
+use yepiao_store::Millis;
+use yepiao_store::base::file::{self, File, OwnerKind, StoredMediaType};
+use zeroize::Zeroizing;
+
+use crate::base::files::room::Allowance;
+use crate::base::limits::{MAX_ANNEXES, MAX_LIST_SCANS};
+use crate::{Context, Error, Fault, Refusal, Result, StorageLocation};
+
+/// Maximum upload size in bytes. It is enough for a phone photo or a scan of a few pages.
+pub const MAX_UPLOAD_BYTES: usize = 10 * 1024 * 1024;
+
+pub(crate) const CONTENT_COLUMN: &str = "file_contents.sealed";
+
+/// The kind of object that a file belongs to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
+    /// Evidence for an owner's claim.
+    Claim,
+    /// A photo that shows what an issue is about.
+    Issue,
+    /// A nominee's photo.
+    Nomination,
+    /// A photo of a notice on its board.
+    Posting,
+    /// The count sheet of the paper ballots, signed by hand. It belongs to the poll.
+    PaperSheet,
+    /// A scan or photo in one of a poll's folders ([`crate::voting::documents`]).
+    Document,
+    /// A signed sheet or a mandate of a named list. It belongs to the list.
+    ListScan,
+    /// A file that polls can name as an annex. It belongs to the community ([`crate::voting::annexes`]).
+    Annex,
+}
+
+/// The object that a file belongs to: its kind and id.
+#[derive(Debug, Clone, Copy)]
+pub struct Owner<'o>(pub Kind, pub &'o str);
+
+impl Kind {
+    /// Converts this kind to the value that the database stores.
+    const fn owner_kind(self) -> OwnerKind {
+        match self {
+            // An issue's photos are a visitor's evidence too, and the ids of claims and issues differ.
+            Self::Claim | Self::Issue => OwnerKind::Claim,
+            Self::Nomination => OwnerKind::Nomination,
+            Self::Posting => OwnerKind::Posting,
+            // SQLite cannot alter the column's CHECK constraint, so these kinds share one value. Their owner ids still differ:
+            // a poll's id, a folder of a poll, a list's id, and a community's id.
+            Self::PaperSheet | Self::Document | Self::ListScan | Self::Annex => OwnerKind::PaperSheet,
+        }
+    }
+
+    /// Maximum number of files for one object of this kind.
+    const fn max_files(self) -> i64 {
+        match self {
+            Self::Claim => 6,
+            Self::Issue => 3,
+            // Two files are needed: the current photo and its replacement.
+            Self::Nomination => 2,
+            Self::Posting => 12,
+            Self::PaperSheet => 1,
+            Self::Document => 40,
+            Self::ListScan => MAX_LIST_SCANS,
+            Self::Annex => MAX_ANNEXES,
+        }
+    }
+
+    /// How much of the estate's quota a file of this kind may fill.
+    const fn allowance(self) -> Allowance {
+        match self {
+            Self::Claim | Self::Issue => Allowance::Visitor,
+            Self::Nomination | Self::Posting | Self::Document | Self::ListScan | Self::Annex => Allowance::Staff,
+            Self::PaperSheet => Allowance::Essential,
+        }
+    }
+
+    /// Whether PDF files are accepted as well as pictures.
+    const fn accepts_pdf(self) -> bool {
+        matches!(self, Self::Claim | Self::PaperSheet | Self::Document | Self::ListScan | Self::Annex)
+    }
+
+    /// Maximum length of a stored picture's longer side, in pixels. A title deed or a face is still clear at this size.
+    const fn max_side_px(self) -> u32 {
+        match self {
+            Self::Claim | Self::Posting | Self::PaperSheet | Self::Document | Self::ListScan | Self::Annex => 2400,
+            Self::Issue => 1600,
+            Self::Nomination => 1200,
+        }
+    }
+}
+
+/// Why a picture could not be re-encoded.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PictureFault {
+    /// The file is damaged, or its content does not match its magic bytes.
+    Unreadable,
+    /// Decoding the file would need too much memory.
+    TooLarge,
+}
+
+/// Re-encodes pictures. This is a trait so that the flows do not depend on an image decoder.
+pub trait ImageEncoder {
+    /// Returns the picture as an upright JPEG without metadata. Its longer side is at most `max_side_px`. If the aspect ratio
+    /// exceeds 2:1, the total size is limited to `2 * max_side_px²` pixels instead, so that the picture stays legible.
+    fn redraw(&self, media: MediaType, bytes: &[u8], max_side_px: u32) -> Result<Vec<u8>, PictureFault>;
+}
+
+/// A checked file that may be stored. Only [`sanitise`] creates one.
+pub struct SanitisedFile {
+    kind: Kind,
+    media: StoredMediaType,
+    bytes: Zeroizing<Vec<u8>>,
+}
+
+impl SanitisedFile {
+    /// The bytes to be stored.
+    pub fn content(&self) -> &[u8] {
+        &self.bytes
+    }
+
+    /// SHA-256 of the bytes to be stored, hexadecimal.
+    pub fn digest(&self) -> String {
+        hex::encode(digest(&SHA256, &self.bytes))
+    }
+}
+
+/// Checks an upload of at most [`MAX_UPLOAD_BYTES`] bytes and re-encodes it if it is a picture. This is slow and needs a lot of
+/// memory, so it is called without a database connection.
+pub fn sanitise(encoder: &impl ImageEncoder, kind: Kind, bytes: &[u8]) -> Result<SanitisedFile, Refusal> {
+    let Some(media) = MediaType::detect(bytes).filter(|media| *media != MediaType::Pdf || kind.accepts_pdf()) else {
+        return Err(if kind == Kind::Annex { advice::refuse_annex(bytes) } else { Refusal::FileKind });
+    };
+    if media == MediaType::Pdf {
+        return Ok(SanitisedFile { kind, media: StoredMediaType::Pdf, bytes: Zeroizing::new(bytes.to_vec()) });
+    }
+    let jpeg = encoder.redraw(media, bytes, kind.max_side_px()).map_err(|fault| match fault {
+        PictureFault::Unreadable => Refusal::FileUnreadable,
+        PictureFault::TooLarge => Refusal::PictureTooLarge,
+    })?;
+    Ok(SanitisedFile { kind, media: StoredMediaType::Jpeg, bytes: Zeroizing::new(jpeg) })
+}
+
+/// Stores a file, with an optional expiry time. The caller must have locked or just created the object that owns it.
+pub fn save(
+    ctx: &mut Context<'_>,
+    community: &str,
+    Owner(kind, owner): Owner<'_>,
+    upload: &SanitisedFile,
+    expires_at: Option<Millis>,
+) -> Result<File> {
+    if upload.kind != kind {
+        return Err(Fault::Impossible("a file cleaned for another kind").into());
+    }
+    let existing_files = file::list(ctx.conn, kind.owner_kind(), owner)?;
+    let free_slot = (0..kind.max_files()).find(|slot| existing_files.iter().all(|file| file.place != *slot));
+    let row = File {
+        id: ctx.new_id(),
+        community_id: community.to_owned(),
+        owner_kind: kind.owner_kind(),
+        owner_id: owner.to_owned(),
+        place: free_slot.ok_or(Refusal::FilesFull)?,
+        media: upload.media,
+        bytes: i64::try_from(upload.bytes.len()).unwrap_or(i64::MAX),
+        digest: upload.digest(),
+        created_at: ctx.now,
+        expires_at,
+    };
+    room::check(ctx, community, upload.bytes.len(), kind.allowance())?;
+    let sealed = ctx.vault.seal(ctx.rng, StorageLocation(CONTENT_COLUMN, &row.id), &upload.bytes)?;
+    file::add(ctx.conn, &row, &sealed)?;
+    Ok(row)
+}
+
+/// The unexpired files of an object, oldest first.
+pub fn list(ctx: &mut Context<'_>, Owner(kind, owner): Owner<'_>) -> Result<Vec<File>> {
+    let now = ctx.now;
+    let rows = file::list(ctx.conn, kind.owner_kind(), owner)?;
+    Ok(rows.into_iter().filter(|row| row.expires_at.is_none_or(|end| end > now)).collect())
+}
+
+/// Returns a file with its content. The caller must already have checked that the user may see it.
+pub fn open(ctx: &mut Context<'_>, owner: Owner<'_>, id: &str) -> Result<(File, Zeroizing<Vec<u8>>)> {
+    let row = list(ctx, owner)?.into_iter().find(|row| row.id == id).ok_or(Error::NotFound)?;
+    let Some(sealed) = file::content(ctx.conn, id)? else {
+        // Either the file was deleted between the two queries, or the database is damaged.
+        let is_deleted = list(ctx, owner)?.iter().all(|row| row.id != id);
+        return Err(if is_deleted { Error::NotFound } else { Fault::Impossible("a file without its content").into() });
+    };
+    let bytes = ctx.vault.open(StorageLocation(CONTENT_COLUMN, id), &sealed)?;
+    Ok((row, bytes))
+}
+
+/// Copies a file to another object.
+pub fn copy(ctx: &mut Context<'_>, from: Owner<'_>, source: &File, Owner(kind, owner): Owner<'_>) -> Result<()> {
+    let (original, bytes) = open(ctx, from, &source.id)?;
+    room::check(ctx, &original.community_id, bytes.len(), Allowance::Essential)?;
+    let row =
+        File { id: ctx.new_id(), owner_kind: kind.owner_kind(), owner_id: owner.to_owned(), created_at: ctx.now, ..original };
+    let sealed = ctx.vault.seal(ctx.rng, StorageLocation(CONTENT_COLUMN, &row.id), &bytes)?;
+    Ok(file::add(ctx.conn, &row, &sealed)?)
+}
+
+pub fn delete(ctx: &mut Context<'_>, owner: Owner<'_>, id: &str) -> Result<()> {
+    let row = list(ctx, owner)?.into_iter().find(|row| row.id == id).ok_or(Error::NotFound)?;
+    Ok(file::remove(ctx.conn, &[row.id])?)
+}
+
+pub(crate) fn delete_all(ctx: &mut Context<'_>, Owner(kind, owner): Owner<'_>) -> Result<()> {
+    let ids: Vec<String> = file::list(ctx.conn, kind.owner_kind(), owner)?.into_iter().map(|row| row.id).collect();
+    Ok(file::remove(ctx.conn, &ids)?)
+}
+
+/// Sets when an object's files expire and are no longer shown. With `None`, they are kept as long as the object exists.
+pub(crate) fn set_expiry(ctx: &mut Context<'_>, Owner(kind, owner): Owner<'_>, at: Option<Millis>) -> Result<()> {
+    Ok(file::set_expiry(ctx.conn, kind.owner_kind(), owner, at)?)
+}

@@ -1,0 +1,10 @@
+//! The law of an estate's place for the time between two polls.
+
+use yepiao_assembly::duties::{Law, find_law};
+use yepiao_store::accounts::community::Community;
+
+use crate::{Fault, Result};
+
+pub fn of_community(community: &Community) -> Result<&'static Law> {
+    Ok(find_law(&community.rules).ok_or(Fault::Impossible("a place without its table of duties"))?)
+}

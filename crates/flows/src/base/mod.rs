@@ -1,0 +1,18 @@
+//! What all flows use: errors, field checks, the vault, files and retention periods.
+
+pub mod budgets;
+pub mod cache;
+pub mod clock;
+pub mod column;
+pub mod expiry;
+pub(super) mod fault;
+pub mod fields;
+pub mod files;
+pub mod law;
+pub mod limits;
+pub(super) mod refusal;
+pub mod secrets;
+pub mod statement;
+pub mod submission_limits;
+pub(super) mod token;
+pub mod vault;

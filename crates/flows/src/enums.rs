@@ -1,0 +1,30 @@
+//! The OpenAPI schemas of this crate's enums.
+
+use yepiao_enums::schema::{inline_schema_name, string_enum_schema};
+use yepiao_enums::{impl_schema, inline_schemas};
+
+use crate::{accounts, governance, upkeep, voting};
+
+inline_schemas!(
+    accounts::committee::PollPurpose,
+    accounts::invite::InvitationState,
+    accounts::join::LinkState,
+    governance::issues::ReporterDetail,
+    governance::issues::links::LinkKind,
+    governance::issues::links::LinkStage,
+    governance::petitions::PetitionState,
+    upkeep::tasks::BacklogKind,
+    voting::casting::request_states::RequestState,
+    voting::casting::requests::Way,
+    voting::filing::OfficeEvent,
+    voting::mandates::MandateState,
+    voting::nominations::SeatRemark,
+    voting::paper::PaperState,
+    voting::review::WarnedStep
+);
+
+impl_schema!(
+    voting::opening::deliveries::State,
+    inline_schema_name::<Self>(),
+    string_enum_schema(<Self as strum::VariantNames>::VARIANTS.iter().copied())
+);

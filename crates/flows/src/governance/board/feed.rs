@@ -1,0 +1,192 @@
+//! Lists an estate's notice board, newest first: the board's own entries and the notices of the estate's polls.
+
+use std::collections::{HashMap, HashSet};
+
+use yepiao_assembly::board::{Content, EntryKind, Origin};
+use yepiao_assembly::extent::add_to_title;
+use yepiao_assembly::notice::{Kind, Part};
+use yepiao_assembly::relay::Enterer;
+use yepiao_election::package;
+use yepiao_store::Millis;
+use yepiao_store::governance::board::{self, BoardEntryRow};
+use yepiao_store::voting::notice::{self, FrozenNotice};
+use yepiao_store::voting::poll_agenda;
+
+use crate::base::column;
+use crate::governance::board::{CONTENT_COLUMN, parse_remainder};
+use crate::voting::notices;
+use crate::{Context, Error, Result};
+
+/// One item on the board: an entry or a poll's notice.
+pub struct FeedItem {
+    /// The sort key: the time of posting, then a string that breaks ties.
+    pub key: (Millis, String),
+    pub kind: EntryKind,
+    pub title: String,
+    /// The title of a notice's poll, once the poll is public. The notices of different polls often have the same title.
+    pub poll_title: Option<String>,
+    /// Whether it is a poll's result, or a correction of one.
+    pub is_poll_result: bool,
+    pub is_corrected: bool,
+    /// Whether it reports a final cost above the sum that the owners voted for.
+    pub is_above_vote: bool,
+    /// The role that entered it in the name of another body (代录).
+    pub relayed_by: Option<Enterer>,
+    /// The body for which a typed entry was entered.
+    pub signer: Option<String>,
+    pub source: FeedSource,
+}
+
+pub enum FeedSource {
+    Entry(Box<BoardEntryRow>),
+    /// A poll's notice. `poll` is set once the poll has a public page.
+    Notice {
+        digest: String,
+        poll: Option<String>,
+    },
+}
+
+impl FeedItem {
+    fn of_entry(row: BoardEntryRow) -> Self {
+        Self {
+            key: (row.posted_at, format!("{:010}", row.number)),
+            kind: row.kind,
+            title: row.title.clone(),
+            poll_title: None,
+            is_poll_result: false,
+            is_corrected: false,
+            is_above_vote: false,
+            relayed_by: row.relayed_by,
+            signer: None,
+            source: FeedSource::Entry(Box::new(row)),
+        }
+    }
+
+    fn of_notice(notice: FrozenNotice, is_poll_result: bool) -> Self {
+        let (poll, poll_title) = notice.public_since.map(|_| (notice.poll_id, notice.poll_title)).unzip();
+        Self {
+            key: (notice.frozen_at, notice.id),
+            kind: EntryKind::Notice,
+            title: String::new(),
+            poll_title,
+            is_poll_result,
+            is_corrected: false,
+            is_above_vote: false,
+            relayed_by: None,
+            signer: None,
+            source: FeedSource::Notice { digest: notice.digest, poll },
+        }
+    }
+
+    fn is_listed_under(&self, kind: EntryKind) -> bool {
+        kind == self.kind || (kind == EntryKind::Decision && self.is_poll_result)
+    }
+
+    fn as_entry(&self) -> Option<&BoardEntryRow> {
+        if let FeedSource::Entry(row) = &self.source { Some(row) } else { None }
+    }
+
+    fn poll(&self) -> Option<&str> {
+        if let FeedSource::Notice { poll, .. } = &self.source { poll.as_deref() } else { None }
+    }
+}
+
+/// Returns up to `limit` items that are older than the key `before`. The notices of polls have the kind `notice`, and
+/// results are listed under `decision` too.
+pub fn list_feed_page(
+    ctx: &mut Context<'_>,
+    community: &str,
+    kind: Option<EntryKind>,
+    before: &(Millis, String),
+    limit: usize,
+) -> Result<Vec<FeedItem>> {
+    // A notice's id sorts behind every entry's number.
+    let before_number = before.1.parse().unwrap_or(if before.1.is_empty() { 0 } else { i64::MAX });
+    let rows = board::page(ctx.conn, community, kind, (before.0, before_number), i64::try_from(limit)?)?;
+    let mut items: Vec<FeedItem> = rows.into_iter().map(FeedItem::of_entry).collect();
+    if matches!(kind, None | Some(EntryKind::Notice | EntryKind::Decision)) {
+        items.extend(list_notices(ctx, community)?);
+    }
+    items.retain(|item| item.key < *before && kind.is_none_or(|kind| item.is_listed_under(kind)));
+    items.sort_by(|one, other| other.key.cmp(&one.key));
+    items.truncate(limit);
+    // The details come last, so that only the items on this page are read.
+    add_entry_details(ctx, &mut items)?;
+    add_notice_details(ctx, &mut items)?;
+    add_extents(ctx, &mut items)?;
+    Ok(items)
+}
+
+fn list_notices(ctx: &mut Context<'_>, community: &str) -> Result<Vec<FeedItem>> {
+    let mut frozen_notices = notice::list_frozen(ctx.conn, community)?;
+    // A correction is frozen after the notice that it corrects, so one pass follows a chain of them.
+    frozen_notices.sort_by(|one, other| (one.frozen_at, &one.id).cmp(&(other.frozen_at, &other.id)));
+    let (mut result_digests, mut items) = (HashSet::new(), Vec::new());
+    for notice in frozen_notices {
+        let is_result =
+            notice.kind == Kind::Result || notice.corrects.as_ref().is_some_and(|digest| result_digests.contains(digest));
+        if is_result {
+            result_digests.insert(notice.digest.clone());
+        }
+        items.push(FeedItem::of_notice(notice, is_result));
+    }
+    Ok(items)
+}
+
+fn names_signer(row: &BoardEntryRow) -> bool {
+    row.origin == Origin::Typed && row.relayed_by.is_some()
+}
+
+fn add_entry_details(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<()> {
+    let rows = || items.iter().filter_map(FeedItem::as_entry);
+    let ids: Vec<&str> = rows().map(|row| row.id.as_str()).collect();
+    let corrected_ids: HashSet<String> = board::list_corrected(ctx.conn, &ids)?.into_iter().collect();
+    let wanted_ids: Vec<&str> =
+        rows().filter(|row| names_signer(row) || row.kind == EntryKind::Fund).map(|row| row.id.as_str()).collect();
+    let contents: HashMap<String, String> = board::list_contents(ctx.conn, &wanted_ids)?.into_iter().collect();
+    for item in items {
+        let FeedSource::Entry(row) = &item.source else { continue };
+        item.is_corrected = corrected_ids.contains(&row.id);
+        let settlement = if let Some(text) = contents.get(&row.id) {
+            let Content { signature, settlement, .. } = column::from_json(CONTENT_COLUMN, text)?;
+            let body = Enterer::split_remark(&signature).map_or(signature.as_str(), |(body, _)| body);
+            item.signer = names_signer(row).then(|| body.to_owned());
+            settlement
+        } else {
+            parse_remainder(row)?.and_then(|figures| figures.settlement)
+        };
+        item.is_above_vote = settlement.is_some_and(|settlement| settlement.excess().is_some());
+    }
+    Ok(())
+}
+
+fn add_notice_details(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<()> {
+    for item in items {
+        let FeedSource::Notice { digest, .. } = &item.source else { continue };
+        let notice = match notices::load_public(ctx, digest) {
+            // The candidates' notice is public only while their details are public. Afterwards, show a generic title.
+            Err(Error::Refused(_)) => {
+                let [name, _] = Kind::Candidates.names();
+                item.title = name.into();
+                continue;
+            }
+            load_result => load_result?,
+        };
+        item.is_corrected = !notice.corrected_by.is_empty();
+        item.relayed_by = notice.find_mark(ctx)?;
+        item.title = notice.text.parts.into_iter().filter(|part| part.part == Part::Title).map(|part| part.text).collect();
+    }
+    Ok(())
+}
+
+/// Two buildings can vote on their roofs under one title.
+fn add_extents(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<()> {
+    let polls: Vec<&str> = items.iter().filter_map(FeedItem::poll).collect();
+    let extents: HashMap<String, String> = poll_agenda::list_extents(ctx.conn, &polls)?.into_iter().collect();
+    for item in items {
+        let Some(text) = item.poll().and_then(|poll| extents.get(poll)) else { continue };
+        let extent: Vec<package::Part> = column::from_json("poll_agendas.extent", text)?;
+        item.poll_title = item.poll_title.as_deref().map(|title| add_to_title(title, &extent));
+    }
+    Ok(())
+}

@@ -1,0 +1,70 @@
+//! The board as a signed log, and the estate's key.
+//!
+//! The tree is computed from the rows each time. So a row that was changed in the database changes the root, and contradicts the
+//! checkpoints that are printed on notices.
+
+use yepiao_crypto::ed25519::SigningKey;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::evidence::board::{BoardHead, BoardLeaf};
+use yepiao_election::log::note::{KeyKind, Note, NoteSigner};
+use yepiao_store::accounts::community;
+use yepiao_store::governance::{board, board_mark};
+use yepiao_store::{Millis, TextEnum as _};
+use zeroize::Zeroizing;
+
+use crate::base::vault::Vault;
+use crate::{Context, Error, Fault, Result, ResultExt as _};
+
+/// The leaves of a board, from its start on.
+pub struct BoardLog {
+    pub leaves: Vec<BoardLeaf>,
+    /// The time of the start leaf.
+    pub proved_from: Millis,
+}
+
+impl BoardLog {
+    /// The checkpoint over all these leaves.
+    pub fn sign_head(&self, signer: &NoteSigner) -> Result<Note> {
+        let head = BoardHead::from_leaves(signer.key().name(), &self.leaves).or_fault("a board without a head")?;
+        Ok(head.sign(signer).or_fault("a checkpoint that cannot be signed")?)
+    }
+}
+
+/// The key with which an estate signs checkpoints, receipts and the ends of lists.
+///
+/// It follows from the `lookup` secret, which never changes. A stored key would be lost with the restore of an older backup, and
+/// the fingerprint on the stairs' posters would then be wrong. Its name has no host, so that the service can move.
+pub fn derive_signer(vault: &Vault, community: &str) -> Result<NoteSigner> {
+    let (digest, mut seed) = (Zeroizing::new(vault.keyed_digest("estate-key", &[community])), Zeroizing::new([0; 32]));
+    hex::decode_to_slice(digest.as_bytes(), seed.as_mut_slice()).ok().ok_or(Fault::Impossible("a seed of another length"))?;
+    let key = SigningKey::from_seed(&seed).or_fault("a seed that gives no key")?;
+    Ok(NoteSigner::new(&format!("yepiao/{community}"), KeyKind::Note, key).or_fault("an estate without a name")?)
+}
+
+pub fn load_log(ctx: &mut Context<'_>, community: &str) -> Result<BoardLog> {
+    load_log_until(ctx, community, i64::MAX)
+}
+
+/// The log as it was when the entry with the number `last` had just been posted.
+pub fn load_log_until(ctx: &mut Context<'_>, community: &str, last: i64) -> Result<BoardLog> {
+    let marks = board_mark::list(ctx.conn, community)?;
+    let (proved_from, next) = match marks.iter().find(|mark| !mark.is_restore) {
+        Some(start) => (start.at.ok_or(Fault::Impossible("a board that has not started"))?, start.next_number),
+        None => (community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?.created_at, 1),
+    };
+    // A restore without a time has no entry after it yet, so the log only grows when it gets one.
+    let restores = marks.iter().filter(|mark| mark.is_restore && mark.next_number <= last);
+    let mut restores = restores.filter_map(|mark| Some((mark.at?, mark.next_number))).peekable();
+    let to_leaf = |(at, next)| BoardLeaf::Restore { at, next };
+    let mut leaves = vec![BoardLeaf::Start { at: proved_from, next }];
+    for (number, kind, posted_at, digest) in board::list_digests(ctx.conn, community, last)? {
+        while let Some(restore) = restores.next_if(|(_, next_number)| *next_number <= number) {
+            leaves.push(to_leaf(restore));
+        }
+        // A spoiled digest must show as a rewritten entry, and must not keep lists from ending.
+        let digest = digest.parse().unwrap_or_else(|_| Digest::of(digest.as_bytes()));
+        leaves.push(BoardLeaf::Entry { number, kind: kind.as_str().to_owned(), posted_at, digest });
+    }
+    leaves.extend(restores.map(to_leaf));
+    Ok(BoardLog { leaves, proved_from })
+}

@@ -1,0 +1,81 @@
+//! Derives duties from the results of polls and from petitions.
+
+use jiff::civil::Date;
+use yepiao_assembly::course::{LegalPeriod, Phase};
+use yepiao_assembly::duties::{Duty, Law};
+use yepiao_assembly::petition::PetitionRules;
+use yepiao_assembly::plan::Planner;
+use yepiao_election::package::Scope;
+use yepiao_election::rules::{Basis, Period, Ruled};
+use yepiao_store::accounts::community::Community;
+use yepiao_store::governance::petition::PetitionRow;
+
+use crate::Result;
+use crate::accounts::communities;
+use crate::base::column;
+use crate::governance::duties::OpenDuty;
+use crate::governance::duties::facts::Facts;
+use crate::voting::polls::{self, Poll};
+
+/// The duties that a poll's state can bring. Whether they are done is left to
+/// [`list_duties_of`](super::list_duties_of). The deadlines come from the poll's own rules, to match its other screens.
+pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> {
+    let is_counted = matches!(poll.phase(), Phase::Counted | Phase::Published | Phase::Final);
+    let filing = poll.timetable().into_iter().find(|dates| dates.period == LegalPeriod::Filing);
+    let Some(filing) = filing.filter(|_| is_counted) else { return Ok(Vec::new()) };
+    let (rules, id, title) = (poll.rules.rules(), poll.row.id.as_str(), Some(poll.title_with_extent()));
+    let counted_on = polls::local_day(poll, filing.began)?;
+    let by_rule = |duty: Duty, rule: &Ruled<Period>, is_statutory: bool| {
+        // In a year without holidays this is the earliest day on which the period can end.
+        let last_day = Planner::new(rules).last_day(counted_on, rule.value).ok()?;
+        let due = cite_poll_rule(rule, last_day, is_statutory);
+        Some(OpenDuty { duty, subject: id.to_owned(), about: title.clone(), due })
+    };
+    if poll.phase() == Phase::Counted {
+        return Ok(Vec::from_iter(by_rule(Duty::PostResult, &rules.result_publish_days, true)));
+    }
+    if poll.has_decided_nothing() {
+        return Ok(Vec::new());
+    }
+    // The statutory filing period applies only where a committee is elected.
+    let election = poll.election().filter(|_| !poll.has_elected_nobody());
+    let report = OpenDuty::new(law, Duty::ReportDecision, counted_on, id, title.clone()).filter(|_| election.is_none());
+    let filing = report.or_else(|| by_rule(Duty::FileResult, &rules.filing_days, election.is_some()));
+    // Once the result is final, the new term has this duty.
+    let awaits_term = poll.phase() == Phase::Published && election.is_some_and(|election| election.scope == Scope::Whole);
+    let first_meeting = OpenDuty::new(law, Duty::FirstMeeting, counted_on, id, None).filter(|_| awaits_term);
+    Ok(filing.into_iter().chain(first_meeting).collect())
+}
+
+/// Whether a duty of [`list_poll_duties`] arises from the poll's result, and is not done.
+pub(super) fn has_arisen(open_duty: &OpenDuty, facts: &Facts) -> bool {
+    let Some(poll) = facts.find_poll(&open_duty.subject) else { return false };
+    match open_duty.duty {
+        Duty::FileResult | Duty::ReportDecision => !poll.is_handed_in,
+        Duty::FirstMeeting => poll.has_elected_committee() && !poll.has_member_list,
+        _ => true,
+    }
+}
+
+/// Attaches a source to a deadline from a poll's own rules. Unless a statute sets the period, the source says that it is not a
+/// legal requirement.
+fn cite_poll_rule<T>(rule: &Ruled<T>, due: Date, applies: bool) -> Ruled<Date> {
+    if applies && rule.basis == Basis::L {
+        Ruled { value: due, basis: Basis::L, source: rule.source.clone() }
+    } else {
+        Ruled { value: due, basis: Basis::A, source: "本次表决的规则所定的期限，不是法律规定".to_owned() }
+    }
+}
+
+/// The duties to answer petitions. Each petition uses the local law that applied when it began.
+pub(super) fn list_petition_duties(estate: &Community, handed_in: &[PetitionRow]) -> Result<Vec<OpenDuty>> {
+    let mut open_duties = Vec::new();
+    for row in handed_in {
+        let Some(at) = row.handed_in_at else { continue };
+        let rules: PetitionRules = column::from_json("petitions.rules", &row.rules)?;
+        let Some(due) = rules.due(communities::local_date(estate, at)?) else { continue };
+        let about = Some(row.kind.title().to_owned());
+        open_duties.push(OpenDuty { duty: row.kind.duty(), subject: row.id.clone(), about, due });
+    }
+    Ok(open_duties)
+}

@@ -1,0 +1,259 @@
+//! Issues (议事厅): problems and objections that concern the estate rather than one poll. Anybody can [`raise`] one. The staff
+//! [`handle`] it: they publish a summary, a responsible party and a deadline, and that party answers in public. An issue blocks
+//! nothing, and can lead to a meeting, a survey or a vote ([`links`]). The property company sees only the issues assigned to it
+//! ([`company`]). An owner finds their [`own`] issues after signing in.
+//!
+//! An objection to a named list is an issue with that list's id. It never changes the list's verdict.
+//!
+//! Unlike a poll's objections, issues are published without a surname. A surname and, say, the location of a leak would identify
+//! the reporter.
+
+pub mod company;
+pub mod handle;
+pub mod links;
+pub mod own;
+pub mod raise;
+
+use std::collections::HashMap;
+
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+use yepiao_assembly::duties::Duty;
+use yepiao_assembly::relay::Enterer;
+use yepiao_store::accounts::community;
+use yepiao_store::governance::issue::{self, Issue, IssueScope, IssueState, Party};
+use yepiao_store::owners::raiser;
+use yepiao_store::{Millis, TextEnum as _, text_enum};
+
+use crate::accounts::access::IssueAccess;
+use crate::accounts::communities;
+use crate::base::files::{self, Kind, Owner};
+use crate::base::statement::{Locations, Statement};
+use crate::base::{column, law};
+use crate::governance::take_downs::{self, Mark};
+use crate::{Context, Error, Result, StorageLocation};
+
+const PERSON_COLUMN: &str = "issues.person";
+const TEXT_COLUMN: &str = "issues.text";
+const HANDLING_COLUMN: &str = "issues.handling";
+
+text_enum! {
+    /// A personal detail that the reporter can share with the property company.
+    pub enum ReporterDetail { Name, Room, Contact }
+}
+
+/// A public progress report or the final answer.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct PublishedReply {
+    pub at: Millis,
+    /// The party that gave the reply.
+    pub party: Party,
+    /// Whether the staff entered the reply on behalf of another party (代录).
+    pub is_relayed: bool,
+    /// Their role. Older replies have none.
+    #[serde(default)]
+    pub relayed_by: Option<Enterer>,
+    /// `None` if the staff took the text down.
+    pub text: Option<String>,
+    /// Whether this reply closed the issue.
+    pub closes: bool,
+}
+
+/// The JSON in the column `issues.handling`: the shared details, the replies and the links.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct HandlingRecord {
+    /// The details that the reporter agreed to share with the property company.
+    pub shares: Vec<ReporterDetail>,
+    /// Oldest first.
+    pub replies: Vec<PublishedReply>,
+    pub links: Vec<links::Link>,
+    /// The deadline that the issue had when it was raised. It is recorded when the issue is accepted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub first_due: Option<String>,
+    /// When the reporter last added to the text.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub added_at: Option<Millis>,
+    /// When the reporter withdrew the objection. It is then closed for good. [`issue::count_withdrawn`] looks for the stored name.
+    #[serde(default, rename = "withdrawn", skip_serializing_if = "Option::is_none")]
+    pub withdrawn_at: Option<Millis>,
+}
+
+impl HandlingRecord {
+    fn parse(issue: &Issue) -> Result<Self> {
+        Ok(column::from_json(HANDLING_COLUMN, &issue.handling)?)
+    }
+
+    fn to_json(&self) -> Result<String> {
+        Ok(column::to_json(HANDLING_COLUMN, self)?)
+    }
+}
+
+/// An issue with its replies and links. The reporter's details and text stay encrypted.
+pub struct IssueProgress {
+    pub row: Issue,
+    pub is_overdue: bool,
+    /// Whether it would be overdue by `first_due`.
+    pub is_past_first_due: bool,
+    /// The deadline that the issue had when it was raised, if the staff have changed it.
+    pub first_due: Option<String>,
+    pub added_at: Option<Millis>,
+    pub withdrawn_at: Option<Millis>,
+    /// The take-downs of its summary (under 0) and of its replies, by position.
+    pub take_downs: HashMap<i64, Mark>,
+    pub replies: Vec<PublishedReply>,
+    pub links: Vec<(links::Link, links::LinkTarget)>,
+}
+
+/// The number of issues in each state.
+#[derive(Debug, Clone, Copy)]
+pub struct IssueCount {
+    /// The issues that are not closed. For objections, this means unresolved.
+    pub open: i64,
+    /// The issues that the staff have not accepted yet. `open` includes them.
+    pub waiting: i64,
+    pub closed: i64,
+    /// Among the objections to one list, those that were withdrawn. `closed` includes them.
+    pub withdrawn: i64,
+}
+
+fn storage_locations(id: &str) -> Locations<'_> {
+    [StorageLocation(PERSON_COLUMN, id), StorageLocation(TEXT_COLUMN, id)]
+}
+
+fn decrypt_statement(ctx: &Context<'_>, issue: &Issue) -> Result<Statement> {
+    Statement::open(ctx, storage_locations(&issue.id), &issue.person, &issue.text)
+}
+
+fn load_today(ctx: &mut Context<'_>, community_id: &str) -> Result<Date> {
+    let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
+    communities::local_date(&community, ctx.now)
+}
+
+/// Selects the objections to `list`, or the estate's general issues if `list` is `None`.
+fn public_scope(list: Option<&str>) -> IssueScope<'_> {
+    list.map_or(IssueScope::Estate, IssueScope::List)
+}
+
+/// Counts the objections to `list`, or the estate's general issues if `list` is `None`.
+pub fn count_issues(ctx: &mut Context<'_>, community: &str, list: Option<&str>) -> Result<IssueCount> {
+    count_in_scope(ctx, community, public_scope(list))
+}
+
+fn count_in_scope(ctx: &mut Context<'_>, community: &str, scope: IssueScope<'_>) -> Result<IssueCount> {
+    let mut count_state = |state| issue::load_backlog(ctx.conn, community, scope, state).map(|(count, _)| count);
+    let (new_count, in_progress) = (count_state(IssueState::New)?, count_state(IssueState::Open)?);
+    let closed = count_state(IssueState::Closed)?;
+    let withdrawn = match scope {
+        IssueScope::List(list) if closed > 0 => issue::count_withdrawn(ctx.conn, community, list)?,
+        IssueScope::All | IssueScope::Estate | IssueScope::List(_) | IssueScope::Party(_) => 0,
+    };
+    Ok(IssueCount { open: new_count.saturating_add(in_progress), waiting: new_count, closed, withdrawn })
+}
+
+/// One page of the objections to `list`, or of the estate's general issues, with numbers below `before`, newest first. Issues
+/// that are not accepted yet are left out: they have no public text, and a flood of them would hide the others.
+pub fn list_public_page(
+    ctx: &mut Context<'_>,
+    community: &str,
+    list: Option<&str>,
+    before: i64,
+    limit: i64,
+) -> Result<Vec<Issue>> {
+    Ok(issue::page(ctx.conn, community, (public_scope(list), &[IssueState::Open, IssueState::Closed]), before, limit)?)
+}
+
+/// One page of issues for the staff or the property company, with the counts. Without `list`, the staff also get the objections
+/// to all lists.
+pub fn list_staff_page(
+    ctx: &mut Context<'_>,
+    access: &IssueAccess,
+    (list, is_closed): (Option<&str>, Option<bool>),
+    before: i64,
+    limit: i64,
+) -> Result<(Vec<Issue>, IssueCount)> {
+    let scope = match list {
+        None if access.is_company() => IssueScope::Party(Party::PropertyCompany),
+        Some(_) if access.is_company() => return Err(Error::NotFound),
+        None => IssueScope::All,
+        Some(list) => IssueScope::List(list),
+    };
+    let is_wanted = |state: &IssueState| is_closed.is_none_or(|is_closed| is_closed == (*state == IssueState::Closed));
+    let states: Vec<IssueState> = IssueState::ALL.iter().copied().filter(is_wanted).collect();
+    let rows = issue::page(ctx.conn, access.community(), (scope, &states), before, limit)?;
+    Ok((rows, count_in_scope(ctx, access.community(), scope)?))
+}
+
+/// Returns an issue for the public, in any state.
+pub fn find_public_issue(ctx: &mut Context<'_>, community: &str, number: i64) -> Result<Issue> {
+    communities::load_public(ctx, community)?;
+    issue::by_number(ctx.conn, community, number)?.ok_or(Error::NotFound)
+}
+
+/// Returns an issue. The property company gets [`Error::NotFound`] for issues that are not assigned to it.
+pub fn find_issue(ctx: &mut Context<'_>, access: &IssueAccess, number: i64) -> Result<Issue> {
+    let row = issue::by_number(ctx.conn, access.community(), number)?;
+    row.filter(|row| !access.is_company() || row.party == Some(Party::PropertyCompany)).ok_or(Error::NotFound)
+}
+
+/// The deadline that an issue had when it was raised. Older issues have no record of it, so it is calculated again.
+fn find_first_due(ctx: &mut Context<'_>, row: &Issue, recorded: Option<String>) -> Result<String> {
+    if recorded.is_some() || row.state == IssueState::New {
+        return Ok(recorded.unwrap_or_else(|| row.due.clone()));
+    }
+    let estate = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
+    let by_law = law::of_community(&estate)?.due(Duty::AnswerIssue, communities::local_date(&estate, row.at)?);
+    Ok(by_law.map(|day| day.to_string()).filter(|day| *day < row.due).unwrap_or_else(|| row.due.clone()))
+}
+
+pub fn is_withdrawn(row: &Issue) -> bool {
+    HandlingRecord::parse(row).is_ok_and(|handling_record| handling_record.withdrawn_at.is_some())
+}
+
+pub fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssueProgress> {
+    let HandlingRecord { replies, links, first_due, added_at, withdrawn_at, .. } = HandlingRecord::parse(&row)?;
+    let first_due = Some(find_first_due(ctx, &row, first_due)?).filter(|first_due| *first_due != row.due);
+    let take_downs = take_downs::load_marks(ctx, &row.id)?;
+    // The same condition as in `issue::load_overdue_backlog`.
+    let awaits_answer = row.state == IssueState::New || (row.state == IssueState::Open && row.list_id.is_none());
+    let today = awaits_answer.then(|| load_today(ctx, &row.community_id)).transpose()?.map(|day| day.to_string());
+    let is_past = |due: &String| today.as_ref().is_some_and(|today| due < today);
+    let (is_overdue, is_past_first_due) = (is_past(&row.due), first_due.as_ref().is_some_and(is_past));
+    let mut links_with_targets = Vec::new();
+    for link in links {
+        // Skip links to drafts that were deleted.
+        if let Some(target) = links::find_target(ctx, &row.community_id, &link)? {
+            links_with_targets.push((link, target));
+        }
+    }
+    let links = links_with_targets;
+    Ok(IssueProgress { row, is_overdue, is_past_first_due, first_due, added_at, withdrawn_at, take_downs, replies, links })
+}
+
+/// The three backlogs for the staff's task list (今天): new issues, issues in progress, and overdue issues.
+pub(crate) fn load_backlogs(ctx: &mut Context<'_>, community: &str) -> Result<[yepiao_store::upkeep::task::Backlog; 3]> {
+    let today = load_today(ctx, community)?.to_string();
+    Ok([
+        issue::load_backlog(ctx.conn, community, IssueScope::All, IssueState::New)?,
+        issue::load_backlog(ctx.conn, community, IssueScope::Estate, IssueState::Open)?,
+        issue::load_overdue_backlog(ctx.conn, community, &today)?,
+    ])
+}
+
+/// Erases the reporter's details, text and photos. The published summary and replies are kept.
+pub(crate) fn erase_personal_data(ctx: &mut Context<'_>, id: &str) -> Result<()> {
+    let [person, text] = Statement::erased().seal(ctx, storage_locations(id))?;
+    issue::erase(ctx.conn, id, &person, &text)?;
+    raiser::delete(ctx.conn, id)?;
+    files::delete_all(ctx, Owner(Kind::Issue, id))
+}
+
+/// Gives a reply its text back. `position` counts from 1. The community must be locked.
+pub(super) fn restore_reply_text(ctx: &mut Context<'_>, community: &str, id: &str, position: i64, text: String) -> Result<()> {
+    let mut row = issue::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
+    let mut handling_record = HandlingRecord::parse(&row)?;
+    let index = usize::try_from(position).ok().and_then(|position| position.checked_sub(1));
+    index.and_then(|index| handling_record.replies.get_mut(index)).ok_or(Error::NotFound)?.text = Some(text);
+    row.handling = handling_record.to_json()?;
+    issue::save(ctx.conn, &row)?;
+    Ok(())
+}

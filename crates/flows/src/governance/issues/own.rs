@@ -1,0 +1,64 @@
+//! Lets an owner read their own issues, add to them, and withdraw an objection to a list.
+
+use std::cmp::Reverse;
+
+use yepiao_store::accounts::community;
+use yepiao_store::governance::issue::{self, IssueState};
+use yepiao_store::owners::raiser::StatementKind;
+
+use crate::accounts::audit::{self, Action};
+use crate::base::expiry;
+use crate::base::statement::Statement;
+use crate::governance::issues::{
+    HandlingRecord, IssueProgress, decrypt_statement, find_public_issue, load_progress, storage_locations,
+};
+use crate::owners::pass::Owner;
+use crate::owners::raisers::{self, Addition};
+use crate::{Context, FieldFault, Refusal, Result};
+
+/// An issue with its raiser's own words.
+pub struct OwnIssue {
+    pub progress: IssueProgress,
+    pub statement: Statement,
+}
+
+/// The owner's issues and objections to lists, newest first.
+pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<OwnIssue>> {
+    let ids = raisers::list_own_ids(ctx, community, owner, StatementKind::Issue)?;
+    let mut rows = issue::list_by_ids(ctx.conn, &ids.iter().map(String::as_str).collect::<Vec<_>>())?;
+    rows.sort_by_key(|row| Reverse(row.number));
+    let open = |row| {
+        let statement = decrypt_statement(ctx, &row)?;
+        Ok(OwnIssue { progress: load_progress(ctx, row)?, statement })
+    };
+    rows.into_iter().map(open).collect()
+}
+
+/// Adds to the owner's issue while it is not closed. A withdrawal closes an objection to a list for good.
+pub fn add_to_issue(ctx: &mut Context<'_>, community: &str, owner: &Owner, number: i64, addition: &Addition) -> Result<()> {
+    community::lock(ctx.conn, community)?;
+    let mut row = find_public_issue(ctx, community, number)?;
+    raisers::check_is_own(ctx, community, owner, &row.id)?;
+    if addition.withdraws && row.list_id.is_none() {
+        return Err(Refusal::Field { field: "withdraws", reason: FieldFault::Unknown }.into());
+    }
+    if row.state == IssueState::Closed {
+        return Err(Refusal::StatementClosed.into());
+    }
+    let mut statement = decrypt_statement(ctx, &row)?;
+    addition.append_to(ctx, community, owner, &mut statement)?;
+    let [_, text] = statement.seal(ctx, storage_locations(&row.id))?;
+    row.text = text;
+    row.erase_at = Some(expiry::issue_erasure_time(ctx.now));
+    let mut handling_record = HandlingRecord::parse(&row)?;
+    let action = if addition.withdraws {
+        (row.state, handling_record.withdrawn_at) = (IssueState::Closed, Some(ctx.now));
+        Action::IssueWithdrawn
+    } else {
+        handling_record.added_at = Some(ctx.now);
+        Action::IssueAddedTo
+    };
+    row.handling = handling_record.to_json()?;
+    issue::save_addition(ctx.conn, &row)?;
+    audit::record(ctx, community, None, action, &row.id, &[("number", number.into())])
+}

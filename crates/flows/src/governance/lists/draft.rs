@@ -1,0 +1,168 @@
+//! Drafts of named lists. The staff can change or delete a list until it is published.
+
+use yepiao_assembly::list::{Content, Purpose, Question};
+use yepiao_assembly::pasted::clean_document;
+use yepiao_election::outcome::Subject;
+use yepiao_election::package::ask::FAVOUR_AGAINST_ABSTAIN;
+use yepiao_election::package::{Part, may_have_extent};
+use yepiao_store::accounts::community;
+use yepiao_store::governance::named_list::{self, StoredListState};
+
+use crate::accounts::audit::Action;
+use crate::base::fields;
+use crate::base::limits::MAX_UNFINISHED_LISTS;
+use crate::governance::lists::voters::Electorate;
+use crate::governance::lists::{self, NamedList, trace};
+use crate::owners::rolls;
+use crate::voting::annexes;
+use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
+
+const MAX_TITLE_LEN: usize = 100;
+/// Enough for the rules of procedure (议事规则) or the management covenant (管理规约) of a large estate.
+const MAX_TEXT_LEN: usize = 30_000;
+const MAX_QUESTIONS: usize = 10;
+const MAX_QUESTION_LEN: usize = 200;
+const MAX_OPTIONS: usize = 9;
+const MAX_OPTION_LEN: usize = 60;
+const MAX_EXTENT_PARTS: usize = 200;
+const MAX_DAYS: u16 = 90;
+
+pub fn create_draft(ctx: &mut Context<'_>, access: &CommunityAccess, purpose: Purpose, input: Content) -> Result<NamedList> {
+    community::lock(ctx.conn, access.community())?;
+    let rows = named_list::list_by_community(ctx.conn, access.community())?;
+    if rows.iter().filter(|row| lists::is_visible_to_staff(row) && row.ended_at.is_none()).count() >= MAX_UNFINISHED_LISTS {
+        return Err(Refusal::TooManyLists.into());
+    }
+    let content = validate_content(ctx, access.community(), purpose, input)?;
+    let list = lists::insert_draft(ctx, access.community(), purpose, content, Some(&access.caller().account))?;
+    trace::log_action(ctx, access, &list, Action::ListDrafted, &[])?;
+    Ok(list)
+}
+
+/// Replaces the content of a draft. The caller must hold the lock on the list.
+pub fn update_draft(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &mut NamedList,
+    purpose: Purpose,
+    input: Content,
+) -> Result<()> {
+    check_is_draft(list)?;
+    list.content = validate_content(ctx, access.community(), purpose, input)?;
+    list.row.purpose = purpose;
+    list.save(ctx)?;
+    trace::log_action(ctx, access, list, Action::ListChanged, &[])
+}
+
+/// Deletes a locked draft.
+pub fn delete_draft(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<()> {
+    check_is_draft(list)?;
+    named_list::remove(ctx.conn, &list.row.id)?;
+    trace::log_action(ctx, access, list, Action::ListDiscarded, &[])
+}
+
+pub(super) fn check_is_draft(list: &NamedList) -> Result<(), Refusal> {
+    if list.row.state == StoredListState::Draft { Ok(()) } else { Err(Refusal::ListFrozen) }
+}
+
+fn validate_content(ctx: &mut Context<'_>, community: &str, purpose: Purpose, input: Content) -> Result<Content> {
+    let Content { title, text, extent, annexes, questions, subject, convener, days } = input;
+    let title = fields::line("title", &title, MAX_TITLE_LEN);
+    let text = if purpose == Purpose::Opinion {
+        fields::text_or_empty("text", &text, MAX_TEXT_LEN)
+    } else {
+        fields::text("text", &text, MAX_TEXT_LEN)
+    };
+    fields::accept_all!(title, text);
+    if !(1..=MAX_DAYS).contains(&days) {
+        return Err(Error::field(
+            "/days",
+            "out_of_range",
+            [format!("请填 1 到 {MAX_DAYS} 天"), format!("Enter 1 to {MAX_DAYS} days")],
+        ));
+    }
+    let (questions, subject) = match purpose {
+        Purpose::Opinion => (validate_questions(&questions)?, None),
+        Purpose::Comments => (Vec::new(), None),
+        Purpose::SignedVote => {
+            let options = FAVOUR_AGAINST_ABSTAIN.map(str::to_owned).into();
+            let question = Question { text: title.clone(), options, allows_several: false };
+            (vec![question], Some(validate_subject(subject.unwrap_or(Subject::Rebuilding), &extent)?))
+        }
+        Purpose::Petition => {
+            let messages = ["联名由业主自己在小区页面上发起", "Owners open a petition themselves, on the estate's page"];
+            return Err(fields::invalid_field("purpose", "unknown", messages));
+        }
+    };
+    if extent.len() > MAX_EXTENT_PARTS {
+        return Err(Refusal::Field { field: "extent", reason: FieldFault::Long }.into());
+    }
+    if !extent.is_empty() {
+        let version = rolls::latest(ctx, community)?.ok_or(Refusal::NoRoll)?;
+        check_extent(&extent, &Electorate::load(ctx, community, &version.id, &extent)?)?;
+    }
+    annexes::check_named(ctx, community, &annexes, "/annexes")?;
+    Ok(Content { title, text: clean_document(&text), extent, annexes, questions, subject, convener, days })
+}
+
+/// Refuses an extent that includes a building or stair with no voters.
+pub(super) fn check_extent(extent: &[Part], electorate: &Electorate) -> Result<()> {
+    let is_empty = |part: &Part| !electorate.voters.iter().flat_map(|voter| &voter.units).any(|unit| part.covers(unit));
+    let Some((position, part)) = extent.iter().enumerate().find(|(_, part)| is_empty(part)) else { return Ok(()) };
+    let label: String = part.label().chars().take(MAX_TITLE_LEN).collect();
+    let messages = [
+        format!("名册上的“{label}”没有有表决权的房屋；请照名册上的写法选楼栋和单元"),
+        format!("The roll has no unit with a vote in “{label}”; name building and stair as the roll spells them"),
+    ];
+    Err(Error::field(format!("/extent/{position}"), "no_unit", messages))
+}
+
+fn validate_subject(subject: Subject, extent: &[Part]) -> Result<Subject> {
+    let messages = if subject == Subject::Committee {
+        [
+            "选举和罢免业委会成员不能记名，请发起一次不记名的表决",
+            "Members of the committee are elected and recalled in a secret poll",
+        ]
+    } else if !extent.is_empty() && !may_have_extent(subject) {
+        ["这件事要全体业主决定，不能只问部分楼栋或单元", "All owners decide this, not a building or a stair alone"]
+    } else {
+        return Ok(subject);
+    };
+    Err(fields::invalid_field("subject", "unknown", messages))
+}
+
+fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
+    if !(1..=MAX_QUESTIONS).contains(&questions.len()) {
+        let messages = [format!("要有 1 到 {MAX_QUESTIONS} 个问题"), format!("Ask 1 to {MAX_QUESTIONS} questions")];
+        return Err(Error::field("/questions", "out_of_range", messages));
+    }
+    let mut valid = Vec::new();
+    for (index, question) in questions.iter().enumerate() {
+        let pointer = format!("/questions/{index}");
+        let text = validate_line(format!("{pointer}/text"), &question.text, MAX_QUESTION_LEN)?;
+        if !(2..=MAX_OPTIONS).contains(&question.options.len()) {
+            let messages =
+                [format!("每个问题要有 2 到 {MAX_OPTIONS} 个选项"), format!("A question has 2 to {MAX_OPTIONS} options")];
+            return Err(Error::field(format!("{pointer}/options"), "out_of_range", messages));
+        }
+        let mut options = Vec::new();
+        for (position, option) in question.options.iter().enumerate() {
+            let pointer = format!("{pointer}/options/{position}");
+            let option = validate_line(pointer.clone(), option, MAX_OPTION_LEN)?;
+            if options.contains(&option) {
+                return Err(Error::field(pointer, FieldFault::Taken.code(), FieldFault::Taken.messages()));
+            }
+            options.push(option);
+        }
+        valid.push(Question { text, options, allows_several: question.allows_several });
+    }
+    Ok(valid)
+}
+
+/// Validates a single-line text like [`fields::line`], for a field inside an array.
+fn validate_line(pointer: String, text: &str, max_len: usize) -> Result<String> {
+    fields::line("", text, max_len).map_err(|refusal| match refusal {
+        Refusal::Field { reason, .. } => Error::field(pointer, reason.code(), reason.messages()),
+        other => other.into(),
+    })
+}

@@ -1,0 +1,484 @@
+//! The lines of a list. A line is one response of one voter. This module appends lines, and decides by the roll which of them
+//! count.
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+
+use serde::{Deserialize, Serialize};
+use yepiao_assembly::list::{self, Answer, Line, LineMark, Purpose, Signer, Source, Status, Totals, Way};
+use yepiao_election::roll::UnitAddress;
+use yepiao_election::weight::Weight;
+use yepiao_store::Millis;
+use yepiao_store::accounts::account;
+use yepiao_store::governance::named_list::{self, CommentRow, LineRow};
+
+use crate::accounts::audit::Action;
+use crate::base::fields;
+use crate::base::files::room;
+use crate::base::limits::MAX_LINES_PER_VOTER;
+use crate::governance::lists::voters::{Electorate, ListVoter};
+use crate::governance::lists::{NamedList, leaves, steps, trace};
+use crate::owners::rolls::lookup;
+use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, ResultExt as _, StorageLocation};
+
+const LINE_COLUMN: &str = "list_lines.content";
+const EVIDENCE_COLUMN: &str = "list_lines.evidence";
+const MAX_COMMENT_LEN: usize = 1_000;
+
+/// A free-text comment by an owner.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct OwnerComment {
+    /// The number of the draft's paragraph, from 1. `None` if the comment is about the whole text.
+    pub paragraph: Option<u32>,
+    pub text: String,
+}
+
+/// An owner's response: answers, a comment, or a withdrawal.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub struct Response {
+    /// One for each question.
+    pub answers: Vec<Answer>,
+    pub comment: Option<OwnerComment>,
+    pub is_withdrawal: bool,
+}
+
+/// The proof that a line entered by somebody else really comes from the owner.
+#[derive(Default, Serialize, Deserialize)]
+pub struct Evidence {
+    /// The signature drawn on the screen, as an SVG path in a 600 × 300 box.
+    pub signature: Option<String>,
+    /// The id of the scan of the signed sheet or the proxy's mandate.
+    pub scan: Option<String>,
+    /// The name of the proxy who signed for the owner.
+    pub agent: Option<String>,
+}
+
+/// The right holder who sent a line from a phone.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Sender {
+    /// The right holder's lookup key.
+    pub(super) holder: String,
+    pub(super) name: String,
+    /// A keyed digest of the phone number.
+    pub(super) phone: String,
+    /// Whether the number could not have answered for these flats when the list was published.
+    pub(super) is_number_changed: bool,
+    /// Whether the browser remembered the owner, who entered no code for this line.
+    #[serde(default)]
+    pub(super) is_remembered: bool,
+}
+
+/// What was typed for a line of a petition, and how far it can be trusted.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct PetitionNote {
+    /// The flat as the initiator or the signer typed it.
+    pub unit: UnitAddress,
+    /// The name as it was typed.
+    pub name: String,
+    /// The line came from a number that the staff changed shortly before the petition.
+    pub is_from_changed_number: bool,
+    /// The initiator entered the signature again after such a number had withdrawn it.
+    pub is_entered_again: bool,
+}
+
+/// The input for a new line (one response of one voter).
+pub struct NewLine {
+    /// A random id from the client, as 32 hexadecimal digits. It makes retries safe.
+    pub id: String,
+    pub way: Way,
+    /// When the owner signed.
+    pub at: Millis,
+    pub statement: Response,
+    pub evidence: Evidence,
+    /// The staff account that entered the line.
+    pub entered_by: Option<String>,
+    /// The number of the same voter's earlier line, if this line corrects a typing error in it.
+    pub corrects: Option<i64>,
+    pub sender: Option<Sender>,
+    pub petition_note: Option<PetitionNote>,
+}
+
+/// The encrypted part of a line. It copies the voter's names and flats from the roll, so that the line stays readable after a
+/// flat is sold.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct LineContent {
+    pub units: Vec<UnitAddress>,
+    pub names: Vec<String>,
+    pub area: u64,
+    pub way: Way,
+    pub statement: Response,
+    pub(super) corrects: Option<i64>,
+    /// The lookup keys of the right holders.
+    #[serde(default)]
+    pub(super) holders: Vec<String>,
+    /// Keeps the line's public hash from being guessed. A line of an older program has none.
+    #[serde(default)]
+    pub(super) salt: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) sender: Option<Sender>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub petition_note: Option<PetitionNote>,
+}
+
+impl LineContent {
+    /// The lookup keys and names of those who may have signed: the sender if that is known, otherwise all right holders.
+    pub(super) fn signers(&self) -> (&[String], &[String]) {
+        match &self.sender {
+            Some(sender) => (std::slice::from_ref(&sender.holder), std::slice::from_ref(&sender.name)),
+            None => (self.holders.as_slice(), self.names.as_slice()),
+        }
+    }
+
+    fn is_number_changed(&self) -> bool {
+        self.sender.as_ref().is_some_and(|sender| sender.is_number_changed)
+    }
+
+    fn list_petition_marks(&self) -> impl Iterator<Item = LineMark> {
+        let (is_changed, is_again) =
+            self.petition_note.as_ref().map_or((false, false), |note| (note.is_from_changed_number, note.is_entered_again));
+        is_changed.then_some(LineMark::ChangedNumber).into_iter().chain(is_again.then_some(LineMark::EnteredAgain))
+    }
+}
+
+/// A decrypted line, matched to a voter, with its status: counted, replaced or lapsed.
+#[derive(Clone)]
+pub struct RankedLine {
+    pub row: LineRow,
+    pub content: LineContent,
+    /// The signer's index in the electorate. `None` if the signer is no longer a voter.
+    pub voter: Option<usize>,
+    pub status: Status,
+    pub marks: Vec<LineMark>,
+    /// Whether the staff have declared it a typing mistake, and corrected it.
+    pub is_mistyped: bool,
+    is_late: bool,
+}
+
+impl RankedLine {
+    pub(super) fn to_line(&self) -> Line<'_> {
+        let statement = &self.content.statement;
+        let source = if self.row.entered_by.is_some() {
+            Source::Entered { way: self.content.way, is_late: self.is_late }
+        } else {
+            let phone = self.content.sender.as_ref().map(|sender| sender.phone.as_str());
+            Source::Direct { phone, is_number_changed: self.content.is_number_changed() }
+        };
+        Line {
+            signer: self.voter.map_or(Signer::Gone(&self.row.voter), Signer::Voter),
+            // The date itself may be the typing error, so treat this line as older than all the voter's other lines.
+            signed_at: if self.is_mistyped { Millis::MIN } else { self.row.signed_at },
+            number: self.row.number,
+            answers: (!statement.is_withdrawal).then_some(statement.answers.as_slice()),
+            source,
+        }
+    }
+
+    /// Whether this is the voter's latest line.
+    pub(crate) fn is_latest(&self) -> bool {
+        self.status != Status::Replaced
+    }
+}
+
+/// The id of a stored line, and whether this call created it.
+pub struct AppendOutcome {
+    pub id: String,
+    pub is_new: bool,
+}
+
+/// Appends a line to a locked list. Sending an existing line again succeeds and changes nothing, even after the list has ended.
+pub(crate) fn append_line(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    voter: &ListVoter,
+    new_line: NewLine,
+) -> Result<AppendOutcome> {
+    let NewLine { id, way, at, statement, evidence, entered_by, corrects, sender, petition_note } = new_line;
+    if id.len() != 32 || !id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {
+        return Err(Refusal::Field { field: "id", reason: FieldFault::Characters }.into());
+    }
+    let list_id = &list.row.id;
+    let id = ctx.vault.keyed_digest("list_line", &[list_id, &voter.key, &id]);
+    if named_list::has_line(ctx.conn, &id)? {
+        return Ok(AppendOutcome { id, is_new: false });
+    }
+    steps::check_is_open(list, ctx.now)?;
+    if let Some(signature) = &evidence.signature {
+        room::check_disk(ctx, signature.len())?;
+    }
+    let signed_at = at.min(ctx.now).max(list.row.opens_at.unwrap_or(Millis::MIN));
+    if !list.accepts_responses(signed_at) {
+        return Err(Refusal::ListEnded.into());
+    }
+    let content = LineContent {
+        units: voter.units.clone(),
+        names: voter.names.clone(),
+        area: voter.area,
+        way,
+        statement: validate_response(list, statement)?,
+        corrects,
+        holders: voter.holders.clone(),
+        salt: Some(leaves::draw_salt(ctx)),
+        sender,
+        petition_note,
+    };
+    check_line_limit(ctx, list_id, &voter.key, entered_by.is_some(), &content)?;
+    let number = named_list::count_lines(ctx.conn, list_id)?.saturating_add(1);
+    if list.row.purpose == Purpose::Comments {
+        let comment = CommentRow {
+            id: id.clone(),
+            list_id: list_id.clone(),
+            community_id: list.row.community_id.clone(),
+            number,
+            paragraph: content.statement.comment.as_ref().and_then(|comment| comment.paragraph).map(i64::from),
+            created_at: ctx.now,
+            answer: None,
+        };
+        named_list::add_comment(ctx.conn, &comment)?;
+    }
+    let content = ctx.vault.seal_json(ctx.rng, StorageLocation(LINE_COLUMN, &id), &content)?;
+    let evidence = ctx.vault.seal_json(ctx.rng, StorageLocation(EVIDENCE_COLUMN, &id), &evidence)?;
+    let (list_id, voter, recorded_at) = (list_id.clone(), voter.key.clone(), ctx.now);
+    let row = LineRow { id, list_id, number, voter, content, entered_by, signed_at, recorded_at };
+    named_list::add_line(ctx.conn, &row, &evidence)?;
+    Ok(AppendOutcome { id: row.id, is_new: true })
+}
+
+/// Lines by the staff, from changed numbers and from the owner are limited separately, so that nobody can use up the owner's.
+fn check_line_limit(ctx: &mut Context<'_>, list: &str, voter: &str, is_entered: bool, content: &LineContent) -> Result<()> {
+    let mut count = 0_usize;
+    for row in named_list::list_lines_of_voters(ctx.conn, list, &[voter])? {
+        if row.entered_by.is_some() == is_entered
+            && decrypt_content(ctx, &row)?.is_number_changed() == content.is_number_changed()
+        {
+            count = count.saturating_add(1);
+        }
+    }
+    if count < MAX_LINES_PER_VOTER { Ok(()) } else { Err(Refusal::TooManyLines.into()) }
+}
+
+fn validate_response(list: &NamedList, Response { mut answers, comment, is_withdrawal }: Response) -> Result<Response> {
+    let (purpose, questions) = (list.row.purpose, &list.content.questions);
+    if is_withdrawal {
+        if purpose == Purpose::Comments {
+            let messages = ["提过的意见不能撤回，可以再补充一条", "A comment cannot be withdrawn; add another one"];
+            return Err(fields::invalid_field("withdraw", "unknown", messages));
+        }
+        return Ok(Response { is_withdrawal, ..Response::default() });
+    }
+    let is_unknown = |(index, answer): (usize, &Answer)| {
+        questions.get(index).is_none_or(|question| answer.options().iter().any(|option| *option >= question.options.len()))
+    };
+    if answers.iter().enumerate().any(is_unknown) {
+        return Err(Refusal::Field { field: "answers", reason: FieldFault::Unknown }.into());
+    }
+    let has_too_many = |(question, answer): (&list::Question, &Answer)| !question.allows_several && answer.options().len() > 1;
+    if let Some(index) = questions.iter().zip(&answers).position(has_too_many) {
+        let number = index.saturating_add(1);
+        let messages = [format!("第 {number} 题只能选一项"), format!("Question {number} takes only one option")];
+        return Err(Error::field(format!("/choices/{index}"), "out_of_range", messages));
+    }
+    answers.resize(questions.len(), Answer::Skipped);
+    let comment = match comment.filter(|comment| !fields::is_blank(&comment.text)) {
+        Some(OwnerComment { paragraph, text }) => {
+            let paragraphs = if purpose == Purpose::Comments { list.content.paragraphs().count() } else { 0 };
+            if paragraph.is_some_and(|number| !usize::try_from(number).is_ok_and(|number| (1..=paragraphs).contains(&number))) {
+                return Err(Refusal::Field { field: "comment/paragraph", reason: FieldFault::Unknown }.into());
+            }
+            Some(OwnerComment { paragraph, text: fields::text("comment/text", &text, MAX_COMMENT_LEN)? })
+        }
+        None => None,
+    };
+    let has_answer = answers.iter().any(|answer| *answer != Answer::Skipped);
+    let is_empty = match purpose {
+        Purpose::Comments if comment.is_none() => {
+            return Err(Refusal::Field { field: "comment/text", reason: FieldFault::Empty }.into());
+        }
+        Purpose::Comments | Purpose::Petition => false,
+        Purpose::Opinion => !has_answer && comment.is_none(),
+        Purpose::SignedVote => !has_answer,
+    };
+    if is_empty {
+        return Err(fields::invalid_field("answers", "empty", ["还没有选，请选一项", "Nothing is chosen; choose an answer"]));
+    }
+    Ok(Response { answers, comment, is_withdrawal })
+}
+
+pub(super) fn decrypt_content(ctx: &Context<'_>, row: &LineRow) -> Result<LineContent> {
+    Ok(ctx.vault.open_json(StorageLocation(LINE_COLUMN, &row.id), &row.content)?)
+}
+
+/// A decrypted line that is not matched to a voter yet.
+pub(super) type OpenedLine = (LineRow, LineContent);
+
+fn decrypt_lines(ctx: &Context<'_>, rows: Vec<LineRow>) -> Result<Vec<OpenedLine>> {
+    rows.into_iter().map(|row| decrypt_content(ctx, &row).map(|content| (row, content))).collect()
+}
+
+/// Decrypts all lines of a list, in order of arrival. The caller must have checked the permission.
+pub(super) fn open_lines(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<OpenedLine>> {
+    let rows = named_list::list_lines_in_order(ctx.conn, &list.row.id)?;
+    decrypt_lines(ctx, rows)
+}
+
+/// All lines of a list, as [`rank_lines`] gives them.
+pub(crate) fn load_ranked_lines(ctx: &mut Context<'_>, list: &NamedList, electorate: &Electorate) -> Result<Vec<RankedLine>> {
+    Ok(rank_lines(list, electorate, open_lines(ctx, list)?))
+}
+
+/// The lines that were stored under one key, ranked among themselves. That is enough where keys never change: in a petition.
+pub(crate) fn load_lines_of_key(ctx: &mut Context<'_>, list: &NamedList, key: &str) -> Result<Vec<RankedLine>> {
+    let rows = named_list::list_lines_of_voters(ctx.conn, &list.row.id, &[key])?;
+    Ok(rank_lines(list, &Electorate::new(None, Vec::new(), Weight::ZERO), decrypt_lines(ctx, rows)?))
+}
+
+/// The lines of the voter at this position, with the status and marks that they have among all lines.
+pub(super) fn load_lines_of_voter(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    electorate: &Electorate,
+    position: usize,
+) -> Result<Vec<RankedLine>> {
+    let Some(voter) = electorate.voters.get(position) else { return Ok(Vec::new()) };
+    // The developer's key changes with the companies that have unsold units, so no unit tells it.
+    let community = &list.row.community_id;
+    let opened = if voter.holders.is_empty() || lookup::may_have_been_developer(ctx, community, &voter.units, &voter.names)? {
+        open_lines(ctx, list)?
+    } else {
+        let own_lines = open_lines_of_units(ctx, list, voter, &voter.units)?;
+        // A line for two flats that now are two voters' may have been corrected in the name of the other voter.
+        let mut units: Vec<UnitAddress> = own_lines.iter().flat_map(|(_, content)| &content.units).cloned().collect();
+        units.retain(|unit| !voter.units.contains(unit));
+        if units.is_empty() { own_lines } else { open_lines_of_units(ctx, list, voter, &[units, voter.units.clone()].concat())? }
+    };
+    let mut lines = rank_lines(list, electorate, opened);
+    lines.retain(|line| line.voter == Some(position));
+    Ok(lines)
+}
+
+/// The lines under the voter's key, and under that of everybody who has had one of these units.
+fn open_lines_of_units(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    voter: &ListVoter,
+    units: &[UnitAddress],
+) -> Result<Vec<OpenedLine>> {
+    let community = &list.row.community_id;
+    let history = lookup::list_history(ctx, community, units)?;
+    let mut keys: BTreeSet<String> = history.iter().map(|unit| unit.derive_voter_key(ctx.vault, community)).collect();
+    keys.insert(voter.key.clone());
+    let rows = named_list::list_lines_of_voters(ctx.conn, &list.row.id, &keys.iter().map(String::as_str).collect::<Vec<_>>())?;
+    decrypt_lines(ctx, rows)
+}
+
+/// Sets the status and the marks of lines that are in order of arrival. A line that belongs to two voters comes twice.
+pub(super) fn rank_lines(list: &NamedList, electorate: &Electorate, opened: Vec<OpenedLine>) -> Vec<RankedLine> {
+    let mut lines = Vec::new();
+    for (row, content) in opened {
+        let (holders, names) = content.signers();
+        let mut voters = electorate.find_signers(&row.voter, &content.units, holders, names);
+        let (voter, is_late) = (voters.pop_last(), list.row.closes_at.is_some_and(|at| at <= row.recorded_at));
+        let line = RankedLine { row, content, voter, status: Status::Replaced, marks: Vec::new(), is_mistyped: false, is_late };
+        lines.extend(voters.into_iter().map(|other| RankedLine { voter: Some(other), ..line.clone() }));
+        lines.push(line);
+    }
+    let mistyped_numbers: HashSet<i64> = lines.iter().filter_map(|line| line.content.corrects).collect();
+    for line in &mut lines {
+        line.is_mistyped = mistyped_numbers.contains(&line.row.number);
+    }
+    let plain_lines: Vec<Line<'_>> = lines.iter().map(RankedLine::to_line).collect();
+    let (statuses, marks) = (list::rank(&plain_lines), list::mark(&plain_lines));
+    for ((line, status), mut marks) in lines.iter_mut().zip(statuses).zip(marks) {
+        // A comment replaces nothing.
+        if list.row.purpose == Purpose::Comments {
+            marks.retain(|mark| matches!(mark, LineMark::ChangedNumber | LineMark::EnteredLate));
+        }
+        marks.extend(line.content.list_petition_marks());
+        if line.content.sender.as_ref().is_some_and(|sender| sender.is_remembered) {
+            marks.push(LineMark::Remembered);
+        }
+        (line.status, line.marks) = (status, marks);
+    }
+    lines
+}
+
+/// Adds up the lines that count. The totals have no verdict.
+pub(crate) fn count_totals(list: &NamedList, electorate: &Electorate, lines: &[RankedLine]) -> Result<Totals> {
+    add_up(list, electorate, &lines.iter().map(RankedLine::to_line).collect::<Vec<_>>())
+}
+
+pub(super) fn add_up(list: &NamedList, electorate: &Electorate, lines: &[Line<'_>]) -> Result<Totals> {
+    let areas: Vec<u64> = electorate.voters.iter().map(|voter| voter.area).collect();
+    Ok(list::count(&list.content.questions, &areas, lines).or_fault("a roll that is too large to count")?)
+}
+
+/// Returns the list's current totals, without a verdict.
+pub fn load_current_totals(ctx: &mut Context<'_>, list: &NamedList) -> Result<Totals> {
+    if let Some(totals) = &list.figures.totals {
+        return Ok(Totals { verdict: None, ..totals.clone() });
+    }
+    let electorate = Electorate::for_list(ctx, list)?;
+    let ranked_lines = load_ranked_lines(ctx, list, &electorate)?;
+    count_totals(list, &electorate, &ranked_lines)
+}
+
+/// Returns the evidence of each line, by line id. The caller must have checked the permission.
+pub fn load_evidence(ctx: &mut Context<'_>, list: &NamedList) -> Result<HashMap<String, Evidence>> {
+    let rows = named_list::list_evidence(ctx.conn, &list.row.id)?;
+    decrypt_evidence(ctx, rows)
+}
+
+/// Like [`load_evidence`], for the few lines with these ids.
+pub(super) fn load_evidence_of_lines(ctx: &mut Context<'_>, ids: &[&str]) -> Result<HashMap<String, Evidence>> {
+    let rows = named_list::list_evidence_of_lines(ctx.conn, ids)?;
+    decrypt_evidence(ctx, rows)
+}
+
+fn decrypt_evidence(ctx: &Context<'_>, rows: Vec<(String, String)>) -> Result<HashMap<String, Evidence>> {
+    let mut evidence_by_line = HashMap::new();
+    for (id, sealed_evidence) in rows {
+        let evidence = ctx.vault.open_json(StorageLocation(EVIDENCE_COLUMN, &id), &sealed_evidence)?;
+        evidence_by_line.insert(id, evidence);
+    }
+    Ok(evidence_by_line)
+}
+
+/// A line with the details that the staff can see.
+pub struct LineDetails {
+    pub line: RankedLine,
+    /// The voter's current key.
+    pub voter_key: String,
+    pub evidence: Evidence,
+    /// The name of the staff member who entered the line.
+    pub entered_by_name: Option<String>,
+}
+
+/// Returns all lines with names and evidence, and records the access in the audit log.
+pub fn load_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, list: &NamedList) -> Result<Vec<LineDetails>> {
+    let electorate = Electorate::for_list(ctx, list)?;
+    let lines = load_ranked_lines(ctx, list, &electorate)?;
+    let mut accounts: Vec<&str> = lines.iter().filter_map(|line| line.row.entered_by.as_deref()).collect();
+    accounts.sort_unstable();
+    accounts.dedup();
+    let names: HashMap<String, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
+    let mut evidence_by_line = load_evidence(ctx, list)?;
+    let mut details: Vec<LineDetails> = Vec::new();
+    for mut line in lines {
+        // A line that belongs to two voters is shown once.
+        if let Some(shown) = details.last_mut().filter(|shown| shown.line.row.number == line.row.number) {
+            if line.is_latest() {
+                (shown.line.status, shown.line.marks) = (line.status, line.marks);
+            }
+            continue;
+        }
+        // A comment does not replace an earlier one.
+        if list.row.purpose == Purpose::Comments {
+            line.status = if line.voter.is_some() { Status::Counts } else { Status::Lapsed };
+        }
+        let evidence = evidence_by_line.remove(&line.row.id).unwrap_or_default();
+        let voter_key =
+            line.voter.and_then(|voter| electorate.voters.get(voter)).map_or(&line.row.voter, |voter| &voter.key).clone();
+        let entered_by_name = line.row.entered_by.as_ref().and_then(|account| names.get(account)).cloned();
+        details.push(LineDetails { line, voter_key, evidence, entered_by_name });
+    }
+    trace::log_action(ctx, access, list, Action::LookedAtLines, &[("what", "lines".into())])?;
+    Ok(details)
+}

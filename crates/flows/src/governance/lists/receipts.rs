@@ -1,0 +1,90 @@
+//! Signed receipts (回执) for the lines of lists and petitions. They are not stored: the same row always gives the same receipt.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::evidence::list::{LineLeaf, LineReceipt, Restore};
+use yepiao_election::log::note::Note;
+use yepiao_store::governance::named_list::{self, LineRow};
+
+use crate::base::column;
+use crate::governance::board::log::derive_signer;
+use crate::governance::lists::lines::{self, LineContent, RankedLine};
+use crate::governance::lists::signed_end::{self, StoredEnd};
+use crate::governance::lists::{self, NamedList, leaves};
+use crate::{Context, Error, Refusal, Result, ResultExt as _};
+
+/// A receipt, with what its holder needs to check it.
+pub struct IssuedReceipt {
+    pub number: i64,
+    pub note: String,
+    /// The estate's public key.
+    pub key: String,
+    /// The JSON that was hashed. It has names and answers.
+    pub line: Option<String>,
+}
+
+/// What the service has now in the place that a receipt names.
+pub struct ReceiptPlace {
+    pub list: NamedList,
+    /// The hash of leaf 0.
+    pub opening: Digest,
+    /// `None` if there is no line of that number.
+    pub line: Option<Digest>,
+    pub restores: Vec<Restore>,
+}
+
+fn load_leaves(ctx: &mut Context<'_>, list: &NamedList, lines: &[(&LineRow, &LineContent)]) -> Result<Vec<LineLeaf>> {
+    let ids: Vec<&str> = lines.iter().map(|(row, _)| row.id.as_str()).collect();
+    let evidence_by_line = lines::load_evidence_of_lines(ctx, &ids)?;
+    leaves::build_leaves(ctx, list, lines.iter().copied(), &evidence_by_line)
+}
+
+/// Signs receipts for a few lines, oldest first. `may_read` says by its number whether the caller may read a line. A list that
+/// ended without a signed end has nothing to check a receipt against, and gives none.
+pub fn issue_receipts(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+    lines: &[RankedLine],
+    may_read: &dyn Fn(i64) -> bool,
+) -> Result<Vec<IssuedReceipt>> {
+    if lines.is_empty() || (list.row.ended_at.is_some() && list.figures.end.is_none()) {
+        return Ok(Vec::new());
+    }
+    let signer = derive_signer(ctx.vault, &list.row.community_id)?;
+    let opening = leaves::hash_opening(&leaves::build_opening(list)?)?;
+    let parts: Vec<_> = lines.iter().map(|line| (&line.row, &line.content)).collect();
+    let mut receipts = Vec::new();
+    for leaf in load_leaves(ctx, list, &parts)? {
+        let (number, hash) = (leaf.number, leaves::hash_line(&leaf)?);
+        let receipt = LineReceipt { list: list.row.id.clone(), opening, number, hash, recorded_at: leaf.recorded_at };
+        let note = receipt.sign(&signer).or_fault("a receipt that cannot be signed")?.to_string();
+        let line = may_read(number).then(|| column::to_jcs("list_lines.content", &leaf)).transpose()?;
+        receipts.push(IssuedReceipt { number, note, key: signer.key().to_string(), line });
+    }
+    Ok(receipts)
+}
+
+/// Looks up the place of a receipt, which is given in base64url. Only the estate's signature opens it, so nobody else learns how
+/// many lines a list has, or that a petition exists.
+pub fn find_place(ctx: &mut Context<'_>, community: &str, encoded_note: &str) -> Result<ReceiptPlace> {
+    let signer = derive_signer(ctx.vault, community).ok();
+    let note = URL_SAFE_NO_PAD.decode(encoded_note).ok().and_then(|bytes| Note::parse(&bytes).ok());
+    let note = note.filter(|note| signer.is_some_and(|signer| note.verify_by(signer.key()).is_ok()));
+    let receipt = note.and_then(|note| LineReceipt::parse(note.text())).ok_or(Refusal::ReceiptUnknown)?;
+    let list = lists::load_unchecked(ctx, community, &receipt.list)?;
+    // A restore can turn a list back into a draft.
+    list.row.published_at.ok_or(Error::NotFound)?;
+    let restores = signed_end::list_restores(ctx, &list)?;
+    if let Some(StoredEnd { opening, hashes, .. }) = signed_end::find_end(ctx, &list.row.id)? {
+        let (opening, line) = (leaves::hash_opening(&opening)?, hashes.get(&receipt.number).copied());
+        return Ok(ReceiptPlace { list, opening, line, restores });
+    }
+    list.check_not_erased(ctx)?;
+    let mut line = None;
+    if let Some(row) = named_list::find_line_by_number(ctx.conn, &list.row.id, receipt.number)? {
+        let content = lines::decrypt_content(ctx, &row)?;
+        line = load_leaves(ctx, &list, &[(&row, &content)])?.first().map(leaves::hash_line).transpose()?;
+    }
+    Ok(ReceiptPlace { opening: leaves::hash_opening(&leaves::build_opening(&list)?)?, list, line, restores })
+}

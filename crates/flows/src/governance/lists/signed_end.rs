@@ -1,0 +1,146 @@
+//! The signed tally with which a list ends. It binds the lines that were counted, and outlives their erasure.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+use yepiao_assembly::list::{Purpose, Totals};
+use yepiao_assembly::roll_import::typed;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::evidence::digest_note;
+use yepiao_election::evidence::list::{End, EndState, LineHashes, Opening, Restore, Voter, Voters, build_tree};
+use yepiao_election::weight::Weight;
+use yepiao_store::Millis;
+use yepiao_store::accounts::community;
+use yepiao_store::governance::board_mark;
+use yepiao_store::governance::list_end::{self, EndRow};
+use yepiao_store::governance::named_list::LineRow;
+
+use crate::base::column;
+use crate::governance::board::log::derive_signer;
+use crate::governance::lists::lines::{self, LineContent, RankedLine};
+use crate::governance::lists::voters::Electorate;
+use crate::governance::lists::{NamedList, leaves};
+use crate::voting::time_stamps::{self, Subject};
+use crate::{Context, Error, Fault, Result, ResultExt as _};
+
+const OPENING_COLUMN: &str = "list_ends.opening";
+const HASHES_COLUMN: &str = "list_ends.hashes";
+
+/// What a list's own row says of its end.
+#[derive(Clone, Copy, Serialize, Deserialize)]
+pub struct EndSummary {
+    /// The digest of the signed text.
+    pub digest: Digest,
+    /// The publication, or the upgrade if an older program published the list.
+    pub proved_from: Millis,
+}
+
+pub(super) struct StoredEnd {
+    pub(super) opening: Opening,
+    pub(super) hashes: LineHashes,
+    pub(super) note: String,
+    /// The board's entry that names the end.
+    pub(super) entry_id: Option<String>,
+}
+
+/// The electorate as the full evidence has it, and the totals by it.
+pub(super) struct SignedCount {
+    /// The canonical JSON of the [`Voters`].
+    pub(super) voters: String,
+    totals: Totals,
+}
+
+const TOO_HEAVY: Fault = Fault::Impossible("a list's voters beyond the greatest weight");
+
+impl SignedCount {
+    /// A petition lists only those who have a line, because its initiator may not read the roll.
+    pub(super) fn new(
+        ctx: &mut Context<'_>,
+        list: &NamedList,
+        electorate: &Electorate,
+        lines: &[RankedLine],
+        totals: &Totals,
+    ) -> Result<Self> {
+        let with_line: BTreeSet<usize> = lines.iter().filter_map(|line| line.voter).collect();
+        let (mut voters, mut listed) = (Vec::new(), Weight::ZERO);
+        for (position, voter) in electorate.voters.iter().enumerate() {
+            if list.row.purpose != Purpose::Petition || with_line.contains(&position) {
+                let (units, names, holders) = (voter.units.clone(), voter.names.clone(), voter.holders.clone());
+                voters.push(Voter { key: voter.key.clone(), units, names, holders, area: voter.area });
+                listed = listed.plus(Weight { people: 1, area: voter.area }).ok_or(TOO_HEAVY)?;
+            }
+        }
+        let names = voters.iter().flat_map(|voter| &voter.names).chain(lines.iter().flat_map(|line| line.content.signers().1));
+        let spellings: BTreeMap<String, String> =
+            names.map(|name| (name.clone(), typed::name(name))).filter(|(name, plain)| name != plain).collect();
+        // Without a roll, the electorate has only the signers, and its total is what the initiator declared.
+        let others = electorate.total.less(listed);
+        let entitled = listed.plus(others).ok_or(TOO_HEAVY)?;
+        let voters = Voters { salt: leaves::draw_salt(ctx), voters, others, has_roll: electorate.roll_id.is_some(), spellings };
+        Ok(Self {
+            voters: column::to_jcs("list_tables.sealed", &voters)?,
+            totals: Totals { entitled, silent: entitled.less(totals.answered), ..totals.clone() },
+        })
+    }
+}
+
+/// The restores that may have lost lines of this list.
+pub(super) fn list_restores(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<Restore>> {
+    let mut restores: Vec<Restore> = Vec::new();
+    let marks = board_mark::list(ctx.conn, &list.row.community_id)?;
+    for (next_number, kept) in list_end::list_restores(ctx.conn, &list.row.id)? {
+        let at = marks.iter().find(|mark| mark.next_number == next_number).and_then(|mark| mark.at).unwrap_or(ctx.now);
+        // The service and `yepiao restore` may both have noted the same restore. The later time covers the earlier.
+        restores.retain(|earlier| earlier.kept != kept);
+        restores.push(Restore { at, kept });
+    }
+    Ok(restores)
+}
+
+fn find_proved_from(ctx: &mut Context<'_>, list: &NamedList) -> Result<Millis> {
+    let upgraded_at = board_mark::list(ctx.conn, &list.row.community_id)?.into_iter().find(|mark| !mark.is_restore);
+    Ok(list.row.published_at.max(upgraded_at.and_then(|mark| mark.at)).map_or(ctx.now, |at| at.min(ctx.now)))
+}
+
+/// Signs and stores the end of a locked list, over all its lines. `count` is `None` if it is cancelled. The caller saves the list.
+pub(super) fn sign_end(
+    ctx: &mut Context<'_>,
+    list: &mut NamedList,
+    lines: &[(&LineRow, &LineContent)],
+    count: Option<SignedCount>,
+) -> Result<()> {
+    let (opening, evidence_by_line) = (leaves::build_opening(list)?, lines::load_evidence(ctx, list)?);
+    let mut hashes = LineHashes::new();
+    for leaf in leaves::build_leaves(ctx, list, lines.iter().copied(), &evidence_by_line)? {
+        hashes.insert(leaf.number, leaves::hash_line(&leaf)?);
+    }
+    let (opening_hash, proved_from) = (leaves::hash_opening(&opening)?, find_proved_from(ctx, list)?);
+    let (size, root) = build_tree(opening_hash, &hashes);
+    let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
+    let end = End {
+        list: list.row.id.clone(),
+        estate: community.name,
+        state: if count.is_some() { EndState::Closed } else { EndState::Cancelled },
+        ended_at: ctx.now,
+        opening: opening_hash,
+        size,
+        root,
+        proved_from,
+        joined: lines.iter().filter(|(_, content)| content.salt.is_none()).map(|(row, _)| row.number).max().unwrap_or(0),
+        restores: list_restores(ctx, list)?,
+        voters: count.as_ref().map(|count| Digest::of(count.voters.as_bytes())),
+        totals: count.map(|count| count.totals),
+        table: list.figures.digest,
+    };
+    let note = end.sign(&derive_signer(ctx.vault, &community.id)?).or_fault("an end that cannot be signed")?;
+    let (opening, hashes) = (column::to_json(OPENING_COLUMN, &opening)?, column::to_json(HASHES_COLUMN, &hashes)?);
+    list_end::add(ctx.conn, &EndRow { id: end.list, opening, hashes, note: note.to_string(), entry_id: None })?;
+    list.figures.end = Some(EndSummary { digest: digest_note(&note), proved_from });
+    time_stamps::request(ctx, &community.id, Subject::ListEnd, note.text())
+}
+
+pub(super) fn find_end(ctx: &mut Context<'_>, list: &str) -> Result<Option<StoredEnd>> {
+    let Some(EndRow { opening, hashes, note, entry_id, .. }) = list_end::find(ctx.conn, list)? else { return Ok(None) };
+    let (opening, hashes) = (column::from_json(OPENING_COLUMN, &opening)?, column::from_json(HASHES_COLUMN, &hashes)?);
+    Ok(Some(StoredEnd { opening, hashes, note, entry_id }))
+}

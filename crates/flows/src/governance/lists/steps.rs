@@ -1,0 +1,114 @@
+//! Publishes a list, and stores its result. Each function needs the list to be locked.
+
+use yepiao_assembly::duties::PhoneVotes;
+use yepiao_assembly::list::{self, Purpose, State, Totals};
+use yepiao_election::outcome::MatterVerdict;
+use yepiao_election::rules::RuleSet;
+use yepiao_store::Millis;
+use yepiao_store::accounts::community;
+use yepiao_store::governance::named_list::StoredListState;
+
+use crate::accounts::audit::Action;
+use crate::accounts::{committee, estate_rules, relay};
+use crate::governance::lists::lines::RankedLine;
+use crate::governance::lists::signed_end::{self, SignedCount};
+use crate::governance::lists::voters::Electorate;
+use crate::governance::lists::{NamedList, draft, ending, lines, table, trace};
+use crate::{CommunityAccess, Context, Error, Faults, Refusal, Result, ResultExt as _};
+
+/// Returns the times at which a list opens and closes. For a draft, it assumes that the list is published now.
+pub fn find_schedule(ctx: &mut Context<'_>, list: &NamedList) -> Result<(Millis, Millis)> {
+    if let Some(schedule) = list.row.opens_at.zip(list.row.closes_at) {
+        return Ok(schedule);
+    }
+    let rules = load_rules(ctx, list)?;
+    Ok(list::schedule(rules.rules(), list.row.purpose, list.content.days, ctx.now).or_fault("a list beyond the calendar")?)
+}
+
+/// Whether owners may answer by phone. For a draft, it assumes that the list is published now.
+pub fn find_phone_votes(ctx: &mut Context<'_>, list: &NamedList) -> Result<PhoneVotes> {
+    if list.row.state == StoredListState::Draft && list.row.purpose == Purpose::SignedVote {
+        return Ok(PhoneVotes::new(load_rules(ctx, list)?.rules()));
+    }
+    Ok(list.figures.phone_votes.clone())
+}
+
+fn load_rules(ctx: &mut Context<'_>, list: &NamedList) -> Result<RuleSet> {
+    let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
+    let text = estate_rules::load_starting_rules(ctx, &community, None)?.text;
+    Ok(RuleSet::parse(text.as_bytes()).map_err(Faults).or_fault("an estate without a sound rule set")?)
+}
+
+/// Publishes a draft. Its content cannot be changed afterwards.
+pub fn publish_list(ctx: &mut Context<'_>, access: &CommunityAccess, list: &mut NamedList) -> Result<()> {
+    draft::check_is_draft(list)?;
+    if list.row.purpose == Purpose::SignedVote {
+        committee::check_may_convene(ctx, access, list.content.convener, committee::spans_estate(&list.content.extent))?;
+    }
+    let electorate = Electorate::for_list(ctx, list)?;
+    // The roll may have changed since the draft was saved.
+    draft::check_extent(&list.content.extent, &electorate)?;
+    let (opens_at, closes_at) = find_schedule(ctx, list)?;
+    list.figures.phone_votes = find_phone_votes(ctx, list)?;
+    list.figures.relayed_by = relay::find(ctx, access.community(), &access.caller().account, list.content.convener.into())?;
+    list.row.entry_ends_at = Some(ending::schedule_entry_end(closes_at, ctx.now));
+    mark_published(ctx, list, opens_at, closes_at, Some(&electorate))?;
+    trace::log_action(ctx, access, list, Action::ListPublished, &[])
+}
+
+/// Marks a draft as published, and saves its opening time, closing time and roll version.
+pub(crate) fn mark_published(
+    ctx: &mut Context<'_>,
+    list: &mut NamedList,
+    opens_at: Millis,
+    closes_at: Millis,
+    electorate: Option<&Electorate>,
+) -> Result<()> {
+    list.row.state = StoredListState::Published;
+    list.row.published_at = Some(ctx.now);
+    (list.row.opens_at, list.row.closes_at) = (Some(opens_at), Some(closes_at));
+    list.row.roll_id = electorate.and_then(|electorate| electorate.roll_id.clone());
+    list.figures.entitled = electorate.map(|electorate| electorate.total);
+    list.save(ctx)
+}
+
+/// Marks an open list as closed, and stores its final totals, its table and its signed end.
+pub(crate) fn store_final_result(ctx: &mut Context<'_>, list: &mut NamedList, electorate: &Electorate) -> Result<()> {
+    let ranked_lines = lines::load_ranked_lines(ctx, list, electorate)?;
+    store_counted_result(ctx, list, electorate, &ranked_lines)
+}
+
+/// Like [`store_final_result`], for lines that are already loaded.
+pub(super) fn store_counted_result(
+    ctx: &mut Context<'_>,
+    list: &mut NamedList,
+    electorate: &Electorate,
+    ranked_lines: &[RankedLine],
+) -> Result<()> {
+    let mut totals = lines::count_totals(list, electorate, ranked_lines)?;
+    totals.verdict = decide(list, &totals)?;
+    let count = SignedCount::new(ctx, list, electorate, ranked_lines, &totals)?;
+    list.figures.digest = Some(table::store_table(ctx, list, electorate, ranked_lines, &count.voters)?);
+    let counted_lines: Vec<_> = ranked_lines.iter().map(|line| (&line.row, &line.content)).collect();
+    signed_end::sign_end(ctx, list, &counted_lines, Some(count))?;
+    list.figures.entitled = Some(totals.entitled);
+    list.figures.totals = Some(totals);
+    list.row.state = StoredListState::Closed;
+    list.row.ended_at = Some(ctx.now);
+    list.figures.published_roll_id = std::mem::replace(&mut list.row.roll_id, electorate.roll_id.clone());
+    list.save(ctx)
+}
+
+/// The verdict with these totals. Only a signed vote has one.
+pub(super) fn decide(list: &NamedList, totals: &Totals) -> Result<Option<MatterVerdict>> {
+    let verdict = list.content.subject.map(|subject| list::decide(subject, totals)).transpose();
+    Ok(verdict.or_fault("a signed vote whose totals do not add up")?)
+}
+
+pub(super) fn check_is_open(list: &NamedList, now: Millis) -> Result<(), Refusal> {
+    match list.state(now) {
+        State::Open => Ok(()),
+        State::Draft | State::Published => Err(Refusal::ListNotOpen),
+        State::Closed | State::Cancelled => Err(Refusal::ListEnded),
+    }
+}

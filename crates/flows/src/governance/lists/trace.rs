@@ -1,0 +1,60 @@
+//! Writes all audit entries and SMS about lists. The staff can read both, so nothing is written here for a petition.
+
+use serde_json::Value;
+use yepiao_assembly::list::Purpose;
+use yepiao_assembly::message::set::Decision;
+
+use crate::accounts::audit::{self, Action};
+use crate::governance::lists::NamedList;
+use crate::governance::lists::voters::ListVoter;
+use crate::owners::messages::{self, NewMessage, Topic};
+use crate::owners::{rolls, sms_holds};
+use crate::{CommunityAccess, Context, Result};
+
+/// Writes an audit entry for a staff member's action on a list, unless the list is a petition.
+pub(crate) fn log_action(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &NamedList,
+    action: Action,
+    details: &[(&str, Value)],
+) -> Result<()> {
+    if list.row.purpose == Purpose::Petition {
+        return Ok(());
+    }
+    audit::record_in_community(ctx, access, action, &list.row.id, details)
+}
+
+const LINE_ENTERED: Topic = Topic::Decision(Decision::LineEntered);
+
+/// Whether the SMS about an entered line can be sent now. Its text exists only from template set 3 on, which the SMS provider may not
+/// have approved yet.
+pub fn can_notify_owners(ctx: &mut Context<'_>) -> Result<bool> {
+    Ok(ctx.sms.includes(LINE_ENTERED) && !sms_holds::list(ctx.conn, ctx.now)?.iter().any(|hold| hold.covers(LINE_ENTERED)))
+}
+
+/// Sends an SMS to each of a voter's right holders, saying that somebody entered a line for them, so that they can notice a
+/// forgery. Returns whether any SMS was queued.
+pub(crate) fn notify_owner(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter) -> Result<bool> {
+    notify_holders(ctx, list, &voter.holders, LINE_ENTERED)
+}
+
+/// Tells those who made a comment that it has an answer.
+pub(super) fn notify_of_answer(ctx: &mut Context<'_>, list: &NamedList, authors: &[String]) -> Result<()> {
+    notify_holders(ctx, list, authors, Topic::Decision(Decision::IssueAnswered)).map(drop)
+}
+
+fn notify_holders(ctx: &mut Context<'_>, list: &NamedList, holders: &[String], kind: Topic) -> Result<bool> {
+    if list.row.purpose == Purpose::Petition || !ctx.sms.includes(kind) {
+        return Ok(false);
+    }
+    let numbers = rolls::load_sms_numbers(ctx, &list.row.community_id, holders)?;
+    let mut phones: Vec<&str> = numbers.values().flatten().flatten().map(|phone| phone.as_str()).collect();
+    phones.sort_unstable();
+    phones.dedup();
+    let new_messages: Vec<NewMessage<'_>> = phones
+        .into_iter()
+        .map(|phone| NewMessage { kind, phone: Some(phone), values: &[], recipient: None, not_before: 0, expires_at: None })
+        .collect();
+    Ok(!new_messages.is_empty() && !messages::queue_all(ctx, &list.row.community_id, &new_messages)?.is_empty())
+}

@@ -1,0 +1,36 @@
+//! The hours from which a restore may have lost something. They are the same for all estates, so they tell nothing of a petition.
+
+use yepiao_election::time::DAY_MS;
+use yepiao_store::Millis;
+use yepiao_store::voting::restoration;
+
+use crate::{Context, Result};
+
+/// For how long the estate's own page tells of a restore.
+const RECENT_MS: Millis = 30 * DAY_MS;
+/// For how long the lists and petitions that ran through it can. None runs longer.
+const KEPT_MS: Millis = 366 * DAY_MS;
+
+/// The time between a backup and its restore.
+pub struct LostPeriod {
+    pub from: Millis,
+    pub until: Millis,
+    pub is_recent: bool,
+}
+
+/// The periods that concern an estate which was created at this time, oldest first.
+pub fn list(ctx: &mut Context<'_>, created_at: Millis) -> Result<Vec<LostPeriod>> {
+    let mut periods: Vec<LostPeriod> = Vec::new();
+    for (kept_until, restored_at) in restoration::list_times(ctx.conn)? {
+        let Some(from) = kept_until.filter(|from| created_at <= *from) else { continue };
+        // `yepiao restore` goes by its machine's clock, which may differ from the service's.
+        let until = restored_at.min(ctx.now).max(from);
+        let age = ctx.now.saturating_sub(until);
+        // The service and `yepiao restore` may both have noted the same restore.
+        periods.retain(|earlier| earlier.from != from);
+        if age < KEPT_MS {
+            periods.push(LostPeriod { from, until, is_recent: age < RECENT_MS });
+        }
+    }
+    Ok(periods)
+}

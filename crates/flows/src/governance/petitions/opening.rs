@@ -1,0 +1,218 @@
+//! An owner opens a petition, and is its first signer.
+
+use std::net::IpAddr;
+
+use yepiao_assembly::convener::Convener;
+use yepiao_assembly::list::{Content, Purpose, Way};
+use yepiao_assembly::petition::{PetitionKind, PetitionRules};
+use yepiao_election::time::{DAY_MS, HOUR_MS};
+use yepiao_election::weight::Weight;
+use yepiao_store::governance::petition::{self, PetitionRow};
+use zeroize::Zeroizing;
+
+use crate::accounts::communities;
+use crate::base::submission_limits::Submitter;
+use crate::base::{column, fields, law};
+use crate::governance::lists;
+use crate::governance::lists::lines::Evidence;
+use crate::governance::lists::steps;
+use crate::governance::lists::voters::Electorate;
+use crate::governance::petitions::directory::PhoneDirectory;
+use crate::governance::petitions::initiator::Initiator;
+use crate::governance::petitions::proof::{self, Claimant};
+use crate::governance::petitions::{Petition, RULES_COLUMN, erasure, signatures};
+use crate::owners::claimed_identity::ClaimedIdentity;
+use crate::owners::pass::Owner;
+use crate::owners::{codes, rolls};
+use crate::{Context, Refusal, Result};
+
+/// The number of days during which a petition can be signed and handed in. The law sets no limit, but the petition's copy of the
+/// roll becomes outdated.
+pub const OPEN_DAYS: u16 = 180;
+const MAX_TEXT_LEN: usize = 1_000;
+/// Maximum number of stored petitions for one phone number. Those that have expired, or were handed in with support, do not count.
+const MAX_PETITIONS_PER_INITIATOR: usize = 5;
+/// Once an estate without a roll has this many petitions that are not handed in, it refuses new ones from IP addresses that have
+/// opened many. With a roll there is no such limit, because the committee could fill it, or learn of a petition from it.
+const MAX_PENDING_PER_ESTATE: i64 = 20;
+/// The allowed range for the declared number of owners in an estate without a roll.
+const DECLARED_OWNERS_RANGE: std::ops::RangeInclusive<u64> = 10..=100_000;
+/// The allowed range for the declared area per owner, in 0.01 m².
+const DECLARED_MEAN_AREA_RANGE: std::ops::RangeInclusive<u64> = 1_000..=100_000;
+
+pub struct NewPetition {
+    pub kind: PetitionKind,
+    pub text: String,
+    /// The declared number and area of all owners. Only for an estate without a roll.
+    pub entitled: Option<Weight>,
+}
+
+/// A person who wants to open a petition, with their data from the newest roll if there is one.
+struct Applicant {
+    identity: ClaimedIdentity,
+    roll_id: Option<String>,
+    owner: Option<Owner>,
+    phone: Option<Zeroizing<String>>,
+}
+
+impl Applicant {
+    fn find(ctx: &mut Context<'_>, community: &str, claimant: &Claimant) -> Result<Self> {
+        let identity = claimant.identity.validate()?;
+        let Some(version) = rolls::latest(ctx, community)? else {
+            claimant.validate_declared_area(None)?;
+            return Ok(Self { identity, roll_id: None, owner: None, phone: Some(claimant.parse_declared_phone()?) });
+        };
+        let (owner, phone) = identity.find_on_roll(ctx, community, codes::Purpose::Petition)?.unzip();
+        Ok(Self { identity, roll_id: Some(version.id), owner, phone: phone.flatten() })
+    }
+
+    fn phone(&self) -> Option<&str> {
+        self.phone.as_deref().map(String::as_str)
+    }
+
+    /// The subject of the SMS code. It includes the phone number, so that a number changed after the code was sent cannot become
+    /// the initiator's.
+    fn code_subject(&self) -> String {
+        let person = self.owner.as_ref().map_or_else(|| self.identity.subject(""), Owner::code_subject);
+        format!("opening|{person}|{}", self.phone().unwrap_or_default())
+    }
+}
+
+/// Sends the SMS code for opening a petition, and returns its challenge.
+pub fn send_code(
+    ctx: &mut Context<'_>,
+    community: &str,
+    claimant: &Claimant,
+    address: Option<IpAddr>,
+) -> Result<Zeroizing<String>> {
+    communities::load_public(ctx, community)?;
+    let applicant = Applicant::find(ctx, community, claimant)?;
+    let subject = applicant.code_subject();
+    match applicant.phone().filter(|_| applicant.roll_id.is_none()) {
+        Some(phone) => proof::send_code_to_typed_number(ctx, community, &subject, phone, address),
+        None => proof::send_code(ctx, community, &subject, applicant.phone()),
+    }
+}
+
+/// Opens a petition. The refusal of a wrong code is returned inside `Ok`, so that the transaction commits and the attempt is
+/// counted.
+pub fn open_petition(
+    ctx: &mut Context<'_>,
+    community: &str,
+    (claimant, submitter): (&Claimant, Submitter),
+    code: (&str, &str),
+    new_petition: &NewPetition,
+) -> Result<Result<(Petition, Initiator), Refusal>> {
+    let estate = communities::load_public(ctx, community)?;
+    let rules = PetitionRules::new(new_petition.kind, law::of_community(&estate)?);
+    let applicant = Applicant::find(ctx, community, claimant)?;
+    let content = build_content(new_petition, applicant.roll_id.is_some())?;
+    let declared_totals =
+        if applicant.roll_id.is_some() { Weight::ZERO } else { validate_declared_totals(new_petition.entitled)? };
+    let declared_area =
+        if applicant.roll_id.is_some() { 0 } else { claimant.validate_declared_area(Some(declared_totals.area))? };
+    if let Err(refusal) = proof::check_code(ctx, community, &applicant.code_subject(), code)? {
+        return Ok(Err(refusal));
+    }
+    // No code is sent without a phone number, so a matching code must be a guess.
+    let Some(phone) = applicant.phone() else { return Ok(Err(Refusal::PetitionCodeWrong)) };
+    let initiator = Initiator::from_phone(ctx, community, phone);
+    check_own_limit(ctx, community, &initiator)?;
+    if applicant.roll_id.is_none() {
+        check_estate_limit(ctx, community, submitter)?;
+    }
+
+    let electorate = match &applicant.roll_id {
+        Some(version) => Electorate::load(ctx, community, version, &[])?,
+        None => Electorate::new(None, Vec::new(), declared_totals),
+    };
+    let mut list = lists::insert_draft(ctx, community, Purpose::Petition, content, None)?;
+    // An instance whose clock is behind must find the petition open too.
+    let opens_at = ctx.now.saturating_sub(HOUR_MS);
+    let closes_at = ctx.now.saturating_add(DAY_MS.saturating_mul(OPEN_DAYS.into()));
+    steps::mark_published(ctx, &mut list, opens_at, closes_at, Some(&electorate))?;
+    let (id, community_id) = (list.row.id.clone(), community.to_owned());
+    let (directory, parts) = PhoneDirectory::copy(ctx, community, &id, &electorate)?.unzip();
+    let sealed_directory = directory.as_ref().map(|directory| directory.seal(ctx)).transpose()?;
+    let row = PetitionRow {
+        id,
+        community_id,
+        kind: new_petition.kind,
+        place: estate.rules,
+        rules: column::to_json(RULES_COLUMN, &rules)?,
+        initiator: Some(initiator.digest().to_owned()),
+        handed_in_at: None,
+    };
+    petition::add(ctx.conn, &row, sealed_directory.as_deref())?;
+    if let Some((directory, parts)) = directory.as_ref().zip(parts) {
+        directory.save_parts(ctx, &parts)?;
+    }
+    let petition = Petition { row, list, rules };
+
+    let declared_voter;
+    let voter = if let Some(owner) = &applicant.owner {
+        electorate.find_owner(owner).ok_or(Refusal::NotOnList)?.1
+    } else {
+        declared_voter = proof::build_declared_voter(ctx, &petition.row.id, phone, &applicant.identity, declared_area);
+        &declared_voter
+    };
+    let note = match directory.zip(applicant.owner.as_ref()) {
+        Some((directory, owner)) => Some(signatures::build_note(&applicant.identity, directory.has_changed_number(ctx, owner)?)),
+        None => None,
+    };
+    signatures::add_signature(ctx, &petition, voter, Way::Phone, Evidence::default(), note)?;
+    Ok(Ok((petition, initiator)))
+}
+
+fn build_content(new_petition: &NewPetition, has_roll: bool) -> Result<Content> {
+    // A petition for a first assembly needs only its title. The other kinds must state a purpose, or whom to recall.
+    let text = if new_petition.kind == PetitionKind::FirstMeeting && fields::is_blank(&new_petition.text) {
+        String::new()
+    } else {
+        fields::text("text", &new_petition.text, MAX_TEXT_LEN)?
+    };
+    Ok(Content {
+        title: format!("{}{}", new_petition.kind.title(), if has_roll { "" } else { "（未核对）" }),
+        text,
+        extent: Vec::new(),
+        annexes: Vec::new(),
+        questions: Vec::new(),
+        subject: None,
+        // Every list needs a convener, but a petition's convener is never shown.
+        convener: Convener::StreetOffice,
+        days: OPEN_DAYS,
+    })
+}
+
+fn validate_declared_totals(declared_totals: Option<Weight>) -> Result<Weight> {
+    let Weight { people, area } = declared_totals.unwrap_or_default();
+    if !DECLARED_OWNERS_RANGE.contains(&people) {
+        let messages = ["请填全小区的业主人数，10 到 100000 之间", "Enter the number of all owners, from 10 to 100,000"];
+        return Err(fields::invalid_field("entitled/people", "unknown", messages));
+    }
+    if area.checked_div(people).is_none_or(|mean| !DECLARED_MEAN_AREA_RANGE.contains(&mean)) {
+        let messages = [
+            "总面积和业主人数对不上；请填全小区各户面积的总和，单位是平方米",
+            "This area does not fit the number of owners; enter the sum of all flats in m²",
+        ];
+        return Err(fields::invalid_field("entitled/area", "unknown", messages));
+    }
+    Ok(Weight { people, area })
+}
+
+fn check_own_limit(ctx: &mut Context<'_>, community: &str, initiator: &Initiator) -> Result<()> {
+    let mut own_count = 0_usize;
+    for row in petition::list_by_community(ctx.conn, community)?.into_iter().filter(|row| initiator.has_opened(row)) {
+        let petition = Petition::from_row(ctx, row)?;
+        // One that has expired is still stored during a hold, with which the chair could otherwise keep an owner at the limit.
+        let counts = !petition.is_handed_in_with_support() && ctx.now < erasure::find_expiry(&petition.list.row);
+        own_count = own_count.saturating_add(usize::from(counts));
+    }
+    if own_count < MAX_PETITIONS_PER_INITIATOR { Ok(()) } else { Err(Refusal::TooManyPetitions.into()) }
+}
+
+fn check_estate_limit(ctx: &mut Context<'_>, community: &str, submitter: Submitter) -> Result<()> {
+    let rows = petition::list_by_community(ctx.conn, community)?;
+    let unsubmitted_count = i64::try_from(rows.iter().filter(|row| row.handed_in_at.is_none()).count())?;
+    if submitter.may_submit(unsubmitted_count, MAX_PENDING_PER_ESTATE) { Ok(()) } else { Err(Refusal::TooManyPetitions.into()) }
+}

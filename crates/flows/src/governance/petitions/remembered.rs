@@ -1,0 +1,57 @@
+//! The petitions that a browser has opened. Anybody can use up the codes of the initiator's phone, so a cookie for each leads
+//! back to it without one. It names the petition, not the phone: it opens nothing else that the same person has begun.
+
+use yepiao_election::time::DAY_MS;
+use yepiao_store::Millis;
+use zeroize::Zeroizing;
+
+use crate::accounts::communities;
+use crate::governance::petitions::initiator::{OPENING_PASS_DAYS, PASS_TTL_MS};
+use crate::owners::pass;
+use crate::owners::remembered::{NewCookie, SEPARATOR};
+use crate::{Context, Result};
+
+fn cookie_scope(community: &str) -> String {
+    format!("opened cookie|{community}")
+}
+
+fn pass_scope(community: &str) -> String {
+    format!("opened|{community}")
+}
+
+fn build_expired_cookie(petition: &str) -> NewCookie {
+    NewCookie { name_end: format!("_{petition}"), ..NewCookie::default() }
+}
+
+/// The ids of the petitions in a browser's cookies.
+fn read_cookies(ctx: &mut Context<'_>, community: &str, cookies: &str) -> Result<Vec<String>> {
+    communities::load_public(ctx, community)?;
+    let scope = cookie_scope(community);
+    Ok(cookies.split(SEPARATOR).filter_map(|cookie| pass::read_pass(ctx, &scope, cookie).ok()).collect())
+}
+
+/// Writes the cookie for a petition that was just opened.
+pub fn remember(ctx: &Context<'_>, community: &str, petition: &str) -> Result<NewCookie> {
+    let until = ctx.now.saturating_add(DAY_MS.saturating_mul(OPENING_PASS_DAYS.into()));
+    let value = pass::write_pass(ctx, &cookie_scope(community), &petition, until)?;
+    Ok(NewCookie { value, until, ..build_expired_cookie(petition) })
+}
+
+/// Exchanges the cookies for a pass to their petitions, with the time at which that ends. Writes nothing.
+pub fn resume(ctx: &mut Context<'_>, community: &str, cookies: &str) -> Result<Option<(Zeroizing<String>, Millis)>> {
+    let (ids, until) = (read_cookies(ctx, community, cookies)?, ctx.now.saturating_add(PASS_TTL_MS));
+    if ids.is_empty() {
+        return Ok(None);
+    }
+    Ok(Some((pass::write_pass(ctx, &pass_scope(community), &ids, until)?, until)))
+}
+
+/// The cookies that remove these from the browser.
+pub fn forget(ctx: &mut Context<'_>, community: &str, cookies: &str) -> Result<Vec<NewCookie>> {
+    Ok(read_cookies(ctx, community, cookies)?.iter().map(|id| build_expired_cookie(id)).collect())
+}
+
+/// The ids of the petitions that a pass from [`resume`] opens.
+pub(super) fn read_pass(ctx: &Context<'_>, community: &str, pass: &str) -> Result<Vec<String>> {
+    pass::read_pass(ctx, &pass_scope(community), pass)
+}

@@ -1,0 +1,63 @@
+//! The running totals of a petition. They are kept beside its lines, so that showing a petition does not decrypt them all.
+
+use serde::{Deserialize, Serialize};
+use yepiao_election::weight::Weight;
+use yepiao_store::governance::{named_list, petition};
+
+use crate::governance::lists::lines::RankedLine;
+use crate::governance::petitions::{Petition, disclosure, signatures};
+use crate::{Context, Result, StorageLocation};
+
+const TALLY_COLUMN: &str = "petition_tallies.sealed";
+
+/// The totals of the valid signatures. They are sealed, because two running totals of area would reveal who signed.
+#[derive(Default, Serialize, Deserialize)]
+pub struct SignatureTally {
+    /// How many lines it covers.
+    line_count: i64,
+    pub signed: Weight,
+    /// The part of `signed` whose area only the roll knows.
+    pub known_by_roll: Weight,
+}
+
+impl SignatureTally {
+    /// The kept totals, unless lines were added without them: by an older program, or to a petition without a roll.
+    pub fn load(ctx: &mut Context<'_>, petition: &Petition) -> Result<Self> {
+        petition.check_not_erased()?;
+        let line_count = named_list::count_lines(ctx.conn, &petition.row.id)?;
+        if let Some(sealed) = petition::find_tally(ctx.conn, &petition.row.id)? {
+            let kept: Self = ctx.vault.open_json(StorageLocation(TALLY_COLUMN, &petition.row.id), &sealed)?;
+            if kept.line_count == line_count {
+                return Ok(kept);
+            }
+        }
+        let mut tally = Self { line_count, ..Self::default() };
+        for line in signatures::list_valid_signatures(ctx, petition)? {
+            tally.count(&line, u64::saturating_add);
+        }
+        Ok(tally)
+    }
+
+    fn count(&mut self, signature: &RankedLine, change: fn(u64, u64) -> u64) {
+        let apply = |sum: Weight| Weight { people: change(sum.people, 1), area: change(sum.area, signature.content.area) };
+        self.signed = apply(self.signed);
+        if disclosure::has_typed_form(signature) {
+            self.known_by_roll = apply(self.known_by_roll);
+        }
+    }
+
+    /// Stores the totals after one more line, given the signer's lines with that one last. The petition must be locked.
+    pub(super) fn save_with_line(mut self, ctx: &mut Context<'_>, petition: &Petition, own_lines: &[RankedLine]) -> Result<()> {
+        let mut newest_first = own_lines.iter().rev();
+        let (added, replaced) = (newest_first.next(), newest_first.next());
+        if let Some(signature) = replaced.filter(|line| signatures::is_signature(line)) {
+            self.count(signature, u64::saturating_sub);
+        }
+        if let Some(signature) = added.filter(|line| signatures::is_signature(line)) {
+            self.count(signature, u64::saturating_add);
+        }
+        self.line_count = self.line_count.saturating_add(1);
+        let sealed = ctx.vault.seal_json(ctx.rng, StorageLocation(TALLY_COLUMN, &petition.row.id), &self)?;
+        Ok(petition::save_tally(ctx.conn, &petition.row.id, &sealed)?)
+    }
+}

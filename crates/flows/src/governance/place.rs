@@ -1,0 +1,32 @@
+//! Tells the owners when the estate's place changes.
+//!
+//! The place decides whether a vote takes phones, how many have to sign a petition and how many members have to agree. The chair
+//! can change it alone, because a wrong choice has to be correctable. So a change for one vote and back must not go unseen.
+
+use yepiao_assembly::board::{EntryKind, Origin};
+
+use crate::accounts::{committee, estate_rules};
+use crate::governance::board::{self, NewEntry};
+use crate::owners::rolls;
+use crate::{CommunityAccess, Context, Result};
+
+/// Posts a notice on the board. An estate without a roll and a committee is still being set up, and gets none.
+pub(crate) fn announce_change(ctx: &mut Context<'_>, access: &CommunityAccess, before: &str, after: &str) -> Result<()> {
+    let community = access.community();
+    if before == after || (rolls::latest(ctx, community)?.is_none() && committee::find_current(ctx, community)?.is_none()) {
+        return Ok(());
+    }
+    let text = format!(
+        "本小区适用的规定，由“{}”改为“{}”。\n\
+         这关系到能不能用手机表决、联名要多少人、业委会开会要多少人同意。已经公示名册的表决、已经发布的记名表决和已经发起的联名，仍按原来的规定。\n\
+         如果小区不在这个地方，请向业委会或者街道反映。",
+        find_name(before)?,
+        find_name(after)?
+    );
+    let entry = NewEntry { origin: Origin::Setting, ..NewEntry::new(EntryKind::Notice, "小区适用的规定已更改", text) };
+    board::post_entry(ctx, community, Some(&access.caller().account), entry).map(drop)
+}
+
+fn find_name(place: &str) -> Result<String> {
+    Ok(estate_rules::parse_rules(estate_rules::built_in_rules(place)?)?.rules().name.clone())
+}

@@ -1,0 +1,53 @@
+//! Annexes that were taken down. They stay among the community's files, where only the copy's readers get them. Several texts can
+//! name one file, and it stays public with those that were not taken down.
+
+use std::collections::HashSet;
+
+use yepiao_election::package::Annex;
+use yepiao_store::Millis;
+use yepiao_store::base::file::File;
+use yepiao_store::governance::take_down;
+use yepiao_store::voting::poll;
+
+use crate::governance::{board, lists};
+use crate::voting::annexes;
+use crate::voting::polls::Poll;
+use crate::{Context, Error, Result};
+
+/// The digests of the annexes that an entry, a poll or a list names, apart from the polls and lists in `erased_ids`.
+pub(crate) fn list_named(ctx: &mut Context<'_>, community: &str, erased_ids: &HashSet<String>) -> Result<HashSet<String>> {
+    let mut digests = board::list_annex_digests(ctx, community)?;
+    for row in poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)? {
+        if !erased_ids.contains(&row.id) {
+            digests.extend(annexes::list(&Poll::read(ctx, row)?).iter().map(|placed| placed.annex.sha256.to_string()));
+        }
+    }
+    digests.extend(lists::list_annex_digests(ctx, community, erased_ids)?);
+    Ok(digests)
+}
+
+/// The digests of the annexes that are kept with a copy.
+pub(crate) fn list_kept(ctx: &mut Context<'_>, community: &str) -> Result<HashSet<String>> {
+    let rows = take_down::list_with_files(ctx.conn, community)?;
+    Ok(rows.iter().flat_map(|row| row.files.split_whitespace()).map(str::to_owned).collect())
+}
+
+/// Of the annexes that were just taken down, returns those that something else still names.
+pub fn list_still_named(ctx: &mut Context<'_>, community: &str, mut annexes: Vec<Annex>) -> Result<Vec<Annex>> {
+    if !annexes.is_empty() {
+        let named = list_named(ctx, community, &HashSet::new())?;
+        annexes.retain(|annex| named.contains(&annex.sha256.to_string()));
+    }
+    Ok(annexes)
+}
+
+/// Fails with [`Error::NotFound`] if a file was taken down, unless something else names it or it has been uploaded again.
+pub fn check_not_withheld(ctx: &mut Context<'_>, file: &File) -> Result<()> {
+    let rows = take_down::list_with_files(ctx.conn, &file.community_id)?;
+    let is_taken_down =
+        rows.iter().any(|row| row.taken_at >= file.created_at && row.files.split_whitespace().any(|kept| kept == file.digest));
+    if is_taken_down && !list_named(ctx, &file.community_id, &HashSet::new())?.contains(&file.digest) {
+        return Err(Error::NotFound);
+    }
+    Ok(())
+}

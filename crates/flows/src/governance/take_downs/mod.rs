@@ -1,0 +1,187 @@
+//! Takes a public text down (撤下): an entry of the board, a list's text, a comment, a petition's text or a reply to an issue.
+//!
+//! The text is removed from its own row, so no page, feed or sheet can still show it. A sealed copy stays for supervisors
+//! ([`copies`]), and so do the annexes ([`files`]). Everybody sees when it was done, in which role and on what ground. Figures
+//! and results are never removed. A mistake can be [undone](undo).
+
+pub mod copies;
+pub mod files;
+mod hide;
+pub mod listing;
+pub mod undo;
+
+use std::collections::HashMap;
+
+use yepiao_assembly::relay::Enterer;
+use yepiao_election::package::Annex;
+use yepiao_store::Millis;
+use yepiao_store::governance::issue::Issue;
+use yepiao_store::governance::take_down::{self, Ground, Scope, Subject, TakeDownRow};
+
+use crate::accounts::audit::{self, Action};
+use crate::accounts::{committee, relay};
+use crate::base::expiry::{LIST_RETENTION_YEARS, add_years};
+use crate::base::fields;
+use crate::governance::lists::NamedList;
+use crate::governance::lists::comments::CommentAnswer;
+use crate::governance::take_downs::copies::Original;
+use crate::{CommunityAccess, Context, FieldFault, Refusal, Result};
+
+const MAX_REASON_LEN: usize = 500;
+
+/// A request to take a text down.
+pub struct Request {
+    pub subject: Subject,
+    /// The id of the entry, list or petition, or the number of the issue.
+    pub id: String,
+    /// The number of the comment or reply.
+    pub part: i64,
+    pub scope: Scope,
+    pub ground: Option<Ground>,
+    /// Only supervisors read it. It may be empty.
+    pub reason: String,
+}
+
+/// Who takes something down, and why.
+struct Act<'a> {
+    access: &'a CommunityAccess,
+    role: Enterer,
+    ground: Option<Ground>,
+    reason: String,
+}
+
+/// A public text: its kind, the id of its row, and the number of the comment or reply, or 0.
+struct Place<'a>(Subject, &'a str, i64);
+
+impl<'a> Act<'a> {
+    fn new(ctx: &mut Context<'_>, access: &'a CommunityAccess, ground: Option<Ground>, reason: String) -> Result<Self> {
+        Ok(Self { access, role: relay::find_role(ctx, access.community(), &access.caller().account)?, ground, reason })
+    }
+
+    /// Whether the caller is a supervisor or the operator, and not on the committee.
+    const fn is_independent(&self) -> bool {
+        matches!(self.role, Enterer::Supervisor | Enterer::Operator)
+    }
+
+    /// Stores the copy of a text. The caller must hold the lock that guards the text.
+    fn keep_copy(&self, ctx: &mut Context<'_>, place: &Place<'_>, scope: Scope, original: Original) -> Result<()> {
+        let &Place(subject, id, part) = place;
+        let digests: Vec<String> = original.annexes.iter().map(|annex| annex.sha256.to_string()).collect();
+        let row = TakeDownRow {
+            id: ctx.new_id(),
+            community_id: self.access.community().to_owned(),
+            subject,
+            subject_id: id.to_owned(),
+            part,
+            number: take_down::list_by_subject(ctx.conn, id)?.last().map_or(0, |newest| newest.number).saturating_add(1),
+            scope,
+            ground: self.ground,
+            taken_by: self.role,
+            account_id: Some(self.access.caller().account.clone()),
+            taken_at: ctx.now,
+            files: digests.join(" "),
+            erase_at: Some(add_years(ctx.now, LIST_RETENTION_YEARS)),
+            undone_at: None,
+            undone_by: None,
+        };
+        take_down::add(ctx.conn, &row)?;
+        copies::seal_new(ctx, &row.id, original, &self.reason)
+    }
+
+    /// Writes the audit entry for a list or a comment. Entries and replies have had actions of their own since their release.
+    fn log(&self, ctx: &mut Context<'_>, place: &Place<'_>, scope: Scope) -> Result<()> {
+        let &Place(subject, id, part) = place;
+        let details = [("subject", subject.as_str().into()), ("number", part.into()), ("scope", scope.as_str().into())];
+        audit::record_in_community(ctx, self.access, Action::TextTakenDown, id, &details)
+    }
+}
+
+/// Takes a text down, and returns the annexes that went with it. Taking down what is already gone changes nothing.
+pub fn take_down(ctx: &mut Context<'_>, access: &CommunityAccess, request: &Request) -> Result<Vec<Annex>> {
+    committee::check_not_under_recall(ctx, access)?;
+    let reason = fields::text_or_empty("reason", &request.reason, MAX_REASON_LEN)?;
+    let (act, id) = (Act::new(ctx, access, request.ground, reason)?, request.id.as_str());
+    match (request.subject, request.scope) {
+        (Subject::Entry, Scope::Files | Scope::Text) => hide::hide_entry(ctx, &act, id, request.scope),
+        (Subject::List, Scope::Files | Scope::Text | Scope::Everything) => hide::hide_list(ctx, &act, id, request.scope),
+        (Subject::Comment, Scope::Text) => hide::hide_comment(ctx, &act, id, request.part).map(|()| Vec::new()),
+        (Subject::Petition, Scope::Text) => hide::hide_petition(ctx, &act, id).map(|()| Vec::new()),
+        (Subject::Issue, Scope::Text) => hide::hide_reply(ctx, &act, id, request.part).map(|()| Vec::new()),
+        _ => Err(Refusal::Field { field: "scope", reason: FieldFault::Unknown }.into()),
+    }
+}
+
+/// Keeps a comment's published answer that a new one replaces. Otherwise answering again would take it down without a trace.
+pub(crate) fn keep_replaced_answer(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    list: &NamedList,
+    number: i64,
+    earlier: &CommentAnswer,
+    answer: &CommentAnswer,
+) -> Result<()> {
+    if (earlier.is_adopted, &earlier.text, &earlier.reason) == (answer.is_adopted, &answer.text, &answer.reason) {
+        return Ok(());
+    }
+    let place = Place(Subject::Comment, &list.row.id, number);
+    Act::new(ctx, access, None, String::new())?.keep_copy(ctx, &place, Scope::Replaced, hide::copy_answer(number, earlier))
+}
+
+/// Keeps the summary of a locked issue, if `summary` replaces it.
+pub(super) fn keep_replaced_summary(ctx: &mut Context<'_>, access: &CommunityAccess, issue: &Issue, summary: &str) -> Result<()> {
+    let Some(earlier) = issue.summary.as_deref().filter(|earlier| *earlier != summary) else { return Ok(()) };
+    let original = Original::of_text(format!("议事厅第 {} 号的摘要", issue.number), earlier.to_owned());
+    Act::new(ctx, access, None, String::new())?.keep_copy(ctx, &Place(Subject::Issue, &issue.id, 0), Scope::Replaced, original)
+}
+
+/// What owners are told about one text.
+pub struct Mark {
+    /// The newest take-down that stands, which never covers less than an earlier one. If none stands, the newest.
+    pub row: TakeDownRow,
+    /// When a take-down of this text was last undone, and in which role.
+    pub last_undoing: Option<(Millis, Enterer)>,
+    /// The roles that can undo it now.
+    pub undoers: Vec<Enterer>,
+}
+
+impl Mark {
+    /// Until when the chair and the members can undo it. `None` if they cannot.
+    pub fn find_staff_limit(&self) -> Option<Millis> {
+        self.undoers.contains(&Enterer::Chair).then(|| undo::find_staff_limit(&self.row))
+    }
+}
+
+/// The marks of a subject (under 0) and of each of its comments or replies.
+pub fn load_marks(ctx: &mut Context<'_>, subject_id: &str) -> Result<HashMap<i64, Mark>> {
+    let mut marks: HashMap<i64, Mark> = HashMap::new();
+    for row in take_down::list_by_subject(ctx.conn, subject_id)? {
+        let (part, earlier) = (row.part, marks.remove(&row.part));
+        let undoings = earlier.as_ref().and_then(|mark| mark.last_undoing).into_iter().chain(row.undone_at.zip(row.undone_by));
+        let last_undoing = undoings.max_by_key(|(at, _)| *at);
+        let standing = earlier.map(|mark| mark.row).filter(|earlier| earlier.undone_at.is_none() && row.undone_at.is_some());
+        let row = standing.unwrap_or(row);
+        marks.insert(part, Mark { undoers: undo::list_undoers(&row, ctx.now), row, last_undoing });
+    }
+    Ok(marks)
+}
+
+/// The take-downs of one text that are not undone, oldest first.
+fn list_standing(ctx: &mut Context<'_>, subject_id: &str, part: i64) -> Result<Vec<TakeDownRow>> {
+    let mut rows = take_down::list_by_subject(ctx.conn, subject_id)?;
+    rows.retain(|row| row.part == part && row.undone_at.is_none());
+    Ok(rows)
+}
+
+/// The sentences for a list's result, if a part of what the owners were asked is taken down, or was for a time.
+pub(crate) fn list_remarks_on_result(ctx: &mut Context<'_>, list: &str) -> Result<Vec<String>> {
+    let Some(Mark { row, last_undoing, .. }) = load_marks(ctx, list)?.remove(&0) else { return Ok(Vec::new()) };
+    let what = match row.scope {
+        Scope::Files => "附件",
+        Scope::Text | Scope::Replaced => "正文",
+        Scope::Everything => "标题和正文",
+    };
+    let standing =
+        row.undone_at.is_none().then(|| format!("{what}在公布以后由{}撤下，街道和社区可以查看原文。", row.taken_by.name()));
+    let undone = last_undoing.map(|(_, by)| format!("公布的内容曾经撤下过，后来由{}恢复。", by.name()));
+    Ok(undone.into_iter().chain(standing).collect())
+}

@@ -1,0 +1,149 @@
+//! Undoes a take-down (恢复): puts the text back from its sealed copy. Owners go on seeing that it was down, and who put it back.
+//!
+//! To put a text back is to publish it, so nobody undoes what somebody above them took down, and the committee only mends a
+//! recent mistake.
+
+use yepiao_assembly::board::Content;
+use yepiao_assembly::list;
+use yepiao_assembly::relay::Enterer;
+use yepiao_store::Millis;
+use yepiao_store::accounts::community;
+use yepiao_store::governance::take_down::{self, Scope, Subject, TakeDownRow};
+use yepiao_store::governance::{board as board_rows, named_list};
+
+use crate::accounts::audit::{self, Action};
+use crate::accounts::{committee, relay};
+use crate::base::column;
+use crate::base::expiry::add_days;
+use crate::base::limits::UNDO_TAKE_DOWN_DAYS;
+use crate::governance::take_downs::copies::{self, COPY_COLUMN, Original};
+use crate::governance::take_downs::hide::GONE;
+use crate::governance::take_downs::list_standing;
+use crate::governance::{board, issues, lists};
+use crate::{CommunityAccess, Context, Error, Refusal, Result};
+
+/// The first moment at which the chair and the members can no longer undo their own take-down.
+pub(super) fn find_staff_limit(row: &TakeDownRow) -> Millis {
+    add_days(row.taken_at, UNDO_TAKE_DOWN_DAYS)
+}
+
+fn may_undo(role: Enterer, row: &TakeDownRow, now: Millis) -> bool {
+    match role {
+        // The operator may not read the copies, and so publishes only what an operator took down.
+        Enterer::Operator => row.taken_by == Enterer::Operator,
+        Enterer::Supervisor => row.taken_by != Enterer::Operator,
+        Enterer::Chair | Enterer::Member | Enterer::Staff | Enterer::Director | Enterer::CommitteeMember => {
+            matches!(row.taken_by, Enterer::Chair | Enterer::Member | Enterer::Director | Enterer::CommitteeMember)
+                && now < find_staff_limit(row)
+        }
+    }
+}
+
+/// A rewritten text is written again, and a result that lost its title comes back with its list.
+fn is_reversible(row: &TakeDownRow) -> bool {
+    row.scope != Scope::Replaced && (row.subject, row.scope) != (Subject::Entry, Scope::Everything)
+}
+
+/// The roles that can undo a take-down now, provided that no newer one of the same text stands.
+pub(super) fn list_undoers(row: &TakeDownRow, now: Millis) -> Vec<Enterer> {
+    let is_possible = row.undone_at.is_none() && row.erase_at.is_some() && is_reversible(row);
+    let roles = [Enterer::Chair, Enterer::Member, Enterer::Supervisor, Enterer::Operator];
+    roles.into_iter().filter(|role| is_possible && may_undo(*role, row, now)).collect()
+}
+
+/// Returns the caller's role if they can undo this take-down. The community must be locked.
+fn check_undo(ctx: &mut Context<'_>, access: &CommunityAccess, row: &TakeDownRow) -> Result<Enterer> {
+    let role = relay::find_role(ctx, access.community(), &access.caller().account)?;
+    if !may_undo(role, row, ctx.now) {
+        return Err(Refusal::UndoNotAllowed.into());
+    }
+    if matches!(row.subject, Subject::List | Subject::Comment | Subject::Petition) {
+        named_list::lock(ctx.conn, access.community(), &row.subject_id)?;
+    }
+    let is_newest = list_standing(ctx, &row.subject_id, row.part)?.last().is_some_and(|newest| newest.id == row.id);
+    if is_newest && is_reversible(row) { Ok(role) } else { Err(Refusal::TakeDownStays.into()) }
+}
+
+/// Opens the text that undoing would publish, and records the access. Only somebody who could publish it may read it here.
+pub fn load_text_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Original> {
+    committee::check_not_under_recall(ctx, access)?;
+    community::lock(ctx.conn, access.community())?;
+    let row = take_down::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
+    check_undo(ctx, access, &row)?;
+    Ok(copies::open_and_log_access(ctx, access, &row)?.original)
+}
+
+/// Puts back what a take-down removed. Undoing it again changes nothing.
+pub fn undo(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<()> {
+    committee::check_not_under_recall(ctx, access)?;
+    let community = access.community();
+    // This lock guards entries, replies and the copies.
+    community::lock(ctx.conn, community)?;
+    let row = take_down::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
+    if row.undone_at.is_some() {
+        return Ok(());
+    }
+    let role = check_undo(ctx, access, &row)?;
+    put_back(ctx, access, role, &row)?;
+    // The chair reads the audit log.
+    if row.subject == Subject::Petition {
+        return Ok(());
+    }
+    let details = [("subject", row.subject.as_str().into()), ("number", row.part.into()), ("scope", row.scope.as_str().into())];
+    audit::record_in_community(ctx, access, Action::TakeDownUndone, &row.subject_id, &details)
+}
+
+fn put_back(ctx: &mut Context<'_>, access: &CommunityAccess, role: Enterer, row: &TakeDownRow) -> Result<()> {
+    let Original { text, frozen, fields, .. } = copies::open(ctx, &row.id)?.original;
+    take_down::mark_undone(ctx.conn, &row.id, ctx.now, role)?;
+    let id = row.subject_id.as_str();
+    match row.subject {
+        Subject::Entry => put_entry_back(ctx, id, &frozen.ok_or(Refusal::TakeDownStays)?),
+        Subject::List => put_list_back(ctx, access, role, id, &fields.ok_or(Refusal::TakeDownStays)?),
+        Subject::Comment => {
+            let comment = named_list::find_comment(ctx.conn, id, row.part)?.ok_or(Error::NotFound)?;
+            Ok(named_list::set_answer(ctx.conn, &comment.id, &fields.ok_or(Refusal::TakeDownStays)?)?)
+        }
+        Subject::Petition => {
+            let mut list = lists::load_unchecked(ctx, access.community(), id)?;
+            if list.content.text != GONE {
+                return Err(Refusal::TakeDownStays.into());
+            }
+            list.content.text = text;
+            list.save(ctx)
+        }
+        Subject::Issue => issues::restore_reply_text(ctx, access.community(), id, row.part, text),
+    }
+}
+
+fn put_entry_back(ctx: &mut Context<'_>, id: &str, frozen: &str) -> Result<()> {
+    let content: Content = column::from_json(COPY_COLUMN, frozen)?;
+    // What still stands can only be an earlier take-down of its files.
+    let files_taken_down_at = list_standing(ctx, id, 0)?.last().map(|earlier| earlier.taken_at);
+    Ok(board_rows::put_back(ctx.conn, id, &content.title, frozen, files_taken_down_at)?)
+}
+
+fn put_list_back(ctx: &mut Context<'_>, access: &CommunityAccess, role: Enterer, id: &str, fields: &str) -> Result<()> {
+    let mut list = lists::load_unchecked(ctx, access.community(), id)?;
+    let (content, cancel_reason): (list::Content, Option<String>) = column::from_json(COPY_COLUMN, fields)?;
+    let gets_title_back = content.title != list.content.title;
+    list.content = content;
+    // The list may have been cancelled since.
+    list.row.cancel_reason = cancel_reason.or_else(|| list.row.cancel_reason.take());
+    list.save(ctx)?;
+    if gets_title_back { put_results_back(ctx, access, role, id) } else { Ok(()) }
+}
+
+/// Puts back the board's entries that were written again without a list's title.
+fn put_results_back(ctx: &mut Context<'_>, access: &CommunityAccess, role: Enterer, list: &str) -> Result<()> {
+    let (community, link) = (access.community(), format!("lists/{list}"));
+    let mut rows = take_down::page(ctx.conn, community, &[Subject::Entry], copies::AFTER_ALL_IDS, i64::MAX)?;
+    rows.retain(|row| row.scope == Scope::Everything && row.undone_at.is_none());
+    for row in rows {
+        let figures = board::load_entry(ctx, community, &row.subject_id)?.figures()?;
+        if figures.is_some_and(|figures| figures.link.as_ref() == Some(&link)) {
+            put_back(ctx, access, role, &row)?;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,103 @@
+//! Who hands over (交接) to whom: for the sheet that both sides sign, and for those whose roles have ended.
+
+use jiff::civil::Date;
+use yepiao_assembly::convener::Convener;
+use yepiao_store::accounts::{account, audit, community, membership};
+
+use crate::accounts::access::Caller;
+use crate::accounts::committee::{self, StoredTerm};
+use crate::voting::polls;
+use crate::{Context, Result};
+
+/// Only operators and the staff of offices have worked in more estates, and they keep their desk after a hand-over.
+const MAX_ESTATES: usize = 20;
+
+/// The two sides of a hand-over. A name is missing if the service does not know it.
+pub struct HandOverParties {
+    pub giving_body: &'static str,
+    pub givers: Vec<String>,
+    pub taking_body: &'static str,
+    pub taker: Option<String>,
+    /// The day on which the roles ended, if they have.
+    pub day: Option<Date>,
+}
+
+/// A hand-over that ended the caller's role.
+pub struct OwnHandOver {
+    pub estate: community::Community,
+    pub day: Date,
+    /// The name of the chair who took over.
+    pub taker: String,
+}
+
+fn list_names<'a>(ctx: &mut Context<'_>, accounts: impl IntoIterator<Item = &'a String>) -> Result<Vec<String>> {
+    let mut names = Vec::new();
+    for id in accounts {
+        names.extend(account::by_id(ctx.conn, id)?.map(|row| row.name));
+    }
+    Ok(names)
+}
+
+fn name_predecessor(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<&'static str> {
+    const EARLIER_COMMITTEE: &str = "上一届业主委员会";
+    if stored_term.number > 1 {
+        return Ok(EARLIER_COMMITTEE);
+    }
+    let Some(poll) = &stored_term.term.poll else { return Ok("筹备组或上一届业主委员会") };
+    let convener = polls::load_as_system(ctx, poll)?.origin.convener;
+    Ok(if convener == Convener::OwnersCommittee { EARLIER_COMMITTEE } else { convener.name() })
+}
+
+/// During a term the hand-over is to its committee, and after its end to the caretaker.
+pub fn load_hand_over_parties(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<HandOverParties> {
+    let (term, (_, today)) = (&stored_term.term, committee::load_law_and_today(ctx, &stored_term.community)?);
+    let has_ended = term.has_ended(today);
+    let done = term.hand_overs.iter().find(|hand_over| term.has_ended(hand_over.day) == has_ended);
+    let givers = match done {
+        Some(hand_over) => list_names(ctx, &hand_over.givers)?,
+        None => committee::list_leaving_staff(ctx, stored_term)?.unwrap_or_default().into_iter().map(|row| row.name).collect(),
+    };
+    let (giving_body, taking_body, expected_taker) = if has_ended {
+        let caretaker = term.caretaker.as_ref().and_then(|caretaker| caretaker.account.as_ref());
+        ("业主委员会", "临时负责人", list_names(ctx, caretaker)?.pop())
+    } else {
+        (name_predecessor(ctx, stored_term)?, "本届业主委员会", term.director().map(|director| director.name.clone()))
+    };
+    let taker = match done {
+        Some(hand_over) => name_taker(ctx, stored_term, &hand_over.taker)?,
+        None => expected_taker,
+    };
+    Ok(HandOverParties { giving_body, givers, taking_body, taker, day: done.map(|hand_over| hand_over.day) })
+}
+
+/// A member is named as on the committee's list, because people choose the names of their accounts freely.
+fn name_taker(ctx: &mut Context<'_>, stored_term: &StoredTerm, taker: &str) -> Result<Option<String>> {
+    match stored_term.term.members.iter().find(|member| member.account.as_deref() == Some(taker)) {
+        Some(member) => Ok(Some(member.name.clone())),
+        None => Ok(account::by_id(ctx.conn, taker)?.map(|row| row.name)),
+    }
+}
+
+/// The caller's last hand-over in each estate in which they no longer have a role.
+pub fn list_own_hand_overs(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<OwnHandOver>> {
+    let memberships = membership::list_by_account(ctx.conn, &caller.account)?;
+    // Joining an estate leaves an entry in its log.
+    let mut estates = audit::chains_by_account(ctx.conn, &caller.account)?;
+    estates.retain(|id| memberships.iter().all(|held| held.community_id != *id));
+    estates.sort();
+    let mut found = Vec::new();
+    for id in estates.iter().take(MAX_ESTATES) {
+        let terms = committee::list_terms(ctx, id, i64::MAX, 2)?;
+        let newest = terms.iter().find_map(|stored_term| {
+            let own = stored_term.term.hand_overs.iter().rfind(|hand_over| hand_over.givers.contains(&caller.account))?;
+            Some((stored_term, own))
+        });
+        if let Some((stored_term, hand_over)) = newest
+            && let Some(estate) = community::by_id(ctx.conn, id)?
+            && let Some(taker) = name_taker(ctx, stored_term, &hand_over.taker)?
+        {
+            found.push(OwnHandOver { estate, day: hand_over.day, taker });
+        }
+    }
+    Ok(found)
+}

@@ -1,0 +1,154 @@
+//! The use cases of the service, grouped in six areas. Every flow is a plain function that takes a [`Context`] (database connection,
+//! time, randomness, keys) and its input. Flows do not depend on HTTP or the system clock, so tests, the command line and the API
+//! call the same functions.
+//!
+//! The flows are divided into areas: [`base`], [`accounts`], [`owners`], [`voting`], [`governance`] and [`upkeep`]. A flow
+//! imports only its own area and earlier ones. The few calls into a later area go through [`reactions`].
+//!
+//! Errors: [`Error::Refused`] and [`Error::InvalidFields`] are shown to the caller, with a code that the API translates.
+//! [`Error::NotFound`] means that an object does not exist or is hidden from the caller; both cases must look the same.
+//! [`Error::Internal`] is a failure of the program or the machine and is only logged. An error rolls back the transaction, so a
+//! refusal that must be stored (such as a failed sign-in attempt) is returned inside `Ok` instead.
+//!
+//! [`access`](accounts::access) checks the rights of staff. A flow that acts for a staff member of a community takes an
+//! [`accounts::access::CommunityAccess`], which only that module can create. Other flows take a plain id: public reads, owners'
+//! requests, scheduled work, and helpers whose caller has checked the right. Terms and petitions also check roles themselves.
+//!
+//! This crate is internal to Yepiao and has no stable API.
+
+// Clippy's own switches exempt tests from the lints on panics; these two have none.
+#![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
+
+pub mod accounts;
+pub mod base;
+mod enums;
+pub mod governance;
+pub mod owners;
+mod reactions;
+pub mod upkeep;
+pub mod voting;
+
+use std::num::TryFromIntError;
+
+pub use accounts::access::CommunityAccess;
+pub use accounts::roles::Right;
+use base::cache::Cache;
+pub(crate) use base::fault::Faults;
+pub use base::fault::{Fault, ResultExt, write_error};
+pub use base::refusal::{Description, Explanation, FieldFault, InvalidField, Refusal, Samples};
+pub(crate) use base::vault::StorageLocation;
+use base::vault::{Vault, VaultFault};
+use chacha20::ChaCha20Rng;
+use rand_core::Rng as _;
+use yepiao_election::language::Text;
+use yepiao_election::rules::HolidayTable;
+use yepiao_store::{Connection, Millis, StoreError};
+
+/// The result of a flow.
+pub type Result<T, E = Error> = std::result::Result<T, E>;
+
+/// Why a flow failed.
+#[derive(Debug, thiserror::Error)]
+pub enum Error {
+    /// The request is refused for a single reason.
+    #[error("refused: {0:?}")]
+    Refused(Refusal),
+    /// The request is refused for a single reason, with an explanation that is specific to this request.
+    #[error("refused: {0:?}")]
+    Explained(Refusal, Box<Explanation>),
+    /// The request is refused because of these fields.
+    #[error("refused: fields that do not fit")]
+    InvalidFields(Vec<InvalidField>),
+    /// The object does not exist, or the caller is not allowed to know that it exists.
+    #[error("there is no such thing")]
+    NotFound,
+    /// A fault of the program or the machine.
+    #[error(transparent)]
+    Internal(#[from] Fault),
+}
+
+impl Error {
+    /// Builds an error for one invalid field, identified by its JSON pointer, with a message in Chinese and English.
+    pub fn field(pointer: impl Into<String>, code: &'static str, messages: Text<impl Into<String>>) -> Self {
+        Self::InvalidFields(vec![InvalidField { pointer: pointer.into(), code, messages: messages.map(Into::into) }])
+    }
+
+    /// Whether this error was caused by a concurrent transaction, in which case a retry can succeed.
+    pub const fn is_conflict(&self) -> bool {
+        matches!(self, Self::Internal(Fault::Store(StoreError::Duplicate | StoreError::Conflict)))
+    }
+}
+
+impl From<StoreError> for Error {
+    fn from(error: StoreError) -> Self {
+        Self::Internal(error.into())
+    }
+}
+
+impl From<VaultFault> for Error {
+    fn from(error: VaultFault) -> Self {
+        Self::Internal(error.into())
+    }
+}
+
+impl From<TryFromIntError> for Error {
+    #[track_caller]
+    fn from(error: TryFromIntError) -> Self {
+        Self::Internal(Fault::from(error))
+    }
+}
+
+impl From<Refusal> for Error {
+    fn from(refusal: Refusal) -> Self {
+        Self::Refused(refusal)
+    }
+}
+
+/// Everything that a flow needs from its caller.
+pub struct Context<'w> {
+    /// A database connection, inside a transaction.
+    pub conn: &'w mut Connection,
+    pub now: Millis,
+    /// A random generator, seeded by the operating system.
+    pub rng: &'w mut ChaCha20Rng,
+    /// The keys for personal data.
+    pub vault: &'w Vault,
+    /// The operator's holiday table, for years that the built-in table does not cover.
+    pub holidays: Option<&'w HolidayTable>,
+    /// What is kept in memory between requests.
+    pub cache: &'w Cache,
+    /// Which SMS can be sent.
+    pub sms: owners::messages::Coverage,
+    /// The limits on SMS and files that the options set.
+    pub budgets: base::budgets::Limits,
+    /// The rights that were checked so far in this transaction.
+    pub checked_rights: Vec<accounts::access::CheckedRight>,
+}
+
+impl Context<'_> {
+    /// Creates an id. It is a UUIDv7, so that ids sort by creation time.
+    pub fn new_id(&mut self) -> String {
+        let mut bytes = [0; 10];
+        self.rng.fill_bytes(&mut bytes);
+        let millis = u64::try_from(self.now).unwrap_or(0);
+        uuid::Builder::from_unix_timestamp_millis(millis, &bytes).into_uuid().to_string()
+    }
+}
+
+#[cfg(test)]
+impl<'w> Context<'w> {
+    /// A context without a holiday table, which can send codes and notices.
+    fn for_test(conn: &'w mut Connection, now: Millis, rng: &'w mut ChaCha20Rng, vault: &'w Vault, cache: &'w Cache) -> Self {
+        Self {
+            conn,
+            now,
+            rng,
+            vault,
+            holidays: None,
+            cache,
+            sms: owners::messages::Coverage::Notices,
+            budgets: base::budgets::Limits::DEFAULT,
+            checked_rights: Vec::new(),
+        }
+    }
+}

@@ -1,0 +1,225 @@
+//! Confirms a claim, which creates the next version of the roll.
+
+use serde_json::Value;
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::message::set::Decision as Notice;
+use yepiao_assembly::roll_import::typed;
+use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
+use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Decision};
+use yepiao_store::voting::poll;
+use zeroize::Zeroizing;
+
+use crate::accounts::audit::{self, Action};
+use crate::base::fields;
+use crate::base::statement::{Objector, Statement};
+use crate::owners::claims::review::{address, get, load_undecided_claim, save_decision};
+use crate::owners::claims::{PersonalData, RETENTION_MS};
+use crate::owners::messages;
+use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
+use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
+use crate::owners::rolls::{self, Amendment, UnitChange, UnitContent};
+use crate::{CommunityAccess, Context, Fault, FieldFault, Refusal, Result, reactions};
+
+/// Data from the claimant's documents, typed by the staff member who looked at them.
+pub struct DocumentData {
+    /// The ID number. Only its keyed digest and last four characters are stored. If it is missing, the claimant is not merged
+    /// with any other right holder.
+    pub id_number: Option<Zeroizing<String>>,
+    /// The ownership share (份额).
+    pub share: Option<String>,
+    /// Number of the ownership certificate (权证号).
+    pub certificate: Option<String>,
+    /// The guardian (监护人).
+    pub guardian: Option<String>,
+}
+
+/// How a confirmed claim changes the roll.
+pub enum RollChange {
+    /// The claimant is on the roll already; only the phone number is new.
+    UpdateContact,
+    /// The claimant is added to the unit's right holders.
+    AddOwner(DocumentData),
+    /// The claimant replaces one or all of the right holders.
+    ReplaceOwner {
+        /// Name of the right holder to replace; `None` replaces all.
+        replaced_name: Option<Zeroizing<String>>,
+        document: DocumentData,
+    },
+    /// Adds a unit that is missing from the roll.
+    NewUnit {
+        /// What the unit is used for (用途).
+        purpose: UnitUse,
+        /// Area in 0.01 m².
+        area: u64,
+        /// The source of the area figure (面积依据).
+        area_basis: AreaBasis,
+        document: DocumentData,
+    },
+}
+
+impl RollChange {
+    const fn as_str(&self) -> &'static str {
+        match self {
+            Self::UpdateContact => "contact",
+            Self::AddOwner(_) => "joins",
+            Self::ReplaceOwner { .. } => "replaces",
+            Self::NewUnit { .. } => "new_unit",
+        }
+    }
+}
+
+/// Largest area accepted for a unit, in 0.01 m²: a hundred thousand square metres.
+const MAX_AREA: u64 = 10_000_000;
+
+const fn field_error(field: &'static str, reason: FieldFault) -> Refusal {
+    Refusal::Field { field, reason }
+}
+
+/// Confirms a claim based on version `base` of the roll. Fails if there is a newer version, because the staff member made the
+/// decision without seeing it.
+pub fn confirm(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    (id, version): (&str, i64),
+    base: &str,
+    roll_change: &RollChange,
+    answer: &str,
+) -> Result<Claim> {
+    let (claim, person) = load_undecided_claim(ctx, access, (id, version))?;
+    let unit = address(&claim);
+    let (content, holder) = build_unit_content(ctx, access, &unit, &person, roll_change)?;
+    let area = content.as_ref().map(|content| content.area);
+    let (given, cause) = (GivenNumbers::verified(&person.phone)?, Cause::Claim(id));
+    let roll_id = match content {
+        Some(content) => {
+            let change = UnitChange { unit, new_content: Some(content) };
+            let amendment = Amendment { change, phones: GivenPhones::from([(holder.clone(), given)]) };
+            rolls::amend(ctx, access, base, amendment, (cause, &format!("业主登记 {}", claim.number)))?.id
+        }
+        None => {
+            let latest =
+                rolls::lock_latest_version(ctx, access.community())?.filter(|latest| latest.id == base).ok_or(Refusal::Stale)?;
+            let update = PhoneUpdate { holder: holder.clone(), given: Some(given), ..PhoneUpdate::default() };
+            phone_changes::save(ctx, access, cause, &[update])?;
+            latest.id
+        }
+    };
+    let objection_count = match area {
+        Some(area) => raise_objections(ctx, &claim, &person, area)?,
+        None => 0,
+    };
+    messages::notify_of_decision(ctx, access.community(), Notice::ClaimConfirmed, &person.phone, &[])?;
+    let decision = Decision {
+        state: ClaimStatus::Confirmed,
+        decided_at: ctx.now,
+        reason: None,
+        person: Some(person.with_answer(answer)?.seal(ctx, id)?),
+        roll_id: Some(roll_id.clone()),
+        erase_at: Some(ctx.now.saturating_add(RETENTION_MS)),
+    };
+    save_decision(ctx, &claim, &decision)?;
+    claim::set_holder(ctx.conn, id, &holder)?;
+    let details: [(&str, Value); 3] =
+        [("becomes", roll_change.as_str().into()), ("roll", roll_id.into()), ("objections", objection_count.into())];
+    audit::record_in_community(ctx, access, Action::ClaimConfirmed, id, &details)?;
+    get(ctx, access, id)
+}
+
+/// Adds an objection to every poll whose meeting has been announced, because such a poll's roll is frozen. The objection states
+/// how many people and how much area are affected. Returns the number of polls.
+fn raise_objections(ctx: &mut Context<'_>, claim: &Claim, person: &PersonalData, area: u64) -> Result<u64> {
+    let mut count: u64 = 0;
+    for poll in poll::page(ctx.conn, &claim.community_id, true, (0, ""), i64::MAX)? {
+        if !(Phase::Announced..Phase::Final).contains(&poll.state) {
+            continue;
+        }
+        let unit = address(claim);
+        let (whole, hundredths) = (area.div_euclid(100), area.rem_euclid(100));
+        let text = format!(
+            "业主登记 {} 在会议公告之后确认：{unit}，涉及 1 人、{whole}.{hundredths:02} 平方米。本次表决的名册已经锁定。",
+            claim.number
+        );
+        let (name, contact) = (person.name.to_string(), person.phone.to_string());
+        let statement = Statement {
+            person: Objector { name, room: unit.to_string(), contact, flat: None, sign_in: None },
+            text: Zeroizing::new(text),
+        };
+        reactions::after_late_claim(ctx, &poll.id, statement)?;
+        count = count.saturating_add(1);
+    }
+    Ok(count)
+}
+
+/// Returns the unit's new content and the claimant's right holder key. The content is `None` if only a phone number changes.
+fn build_unit_content(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    unit: &UnitAddress,
+    person: &PersonalData,
+    roll_change: &RollChange,
+) -> Result<(Option<UnitContent>, String)> {
+    let community = access.community();
+    let current = rolls::amend::find_unit(ctx, community, unit)?;
+    if let RollChange::NewUnit { purpose, area, area_basis, document } = roll_change {
+        if current.is_some() {
+            return Err(field_error("becomes", FieldFault::Taken).into());
+        }
+        if !(1..=MAX_AREA).contains(area) {
+            return Err(field_error("unit/area_centi_m2", FieldFault::Unknown).into());
+        }
+        let owner = build_owner(ctx, community, person, document)?;
+        let holder = owner.key(ctx.vault, community, unit);
+        let content = UnitContent {
+            purpose: *purpose,
+            area: *area,
+            area_basis: *area_basis,
+            developer: None,
+            representative: None,
+            owners: vec![owner],
+        };
+        return Ok((Some(content), holder));
+    }
+    let mut content = current.ok_or(field_error("becomes", FieldFault::Unknown))?;
+    let document = match roll_change {
+        RollChange::UpdateContact => {
+            let holder = rolls::find_holder(ctx, community, unit, &person.name, None)?;
+            return Ok((None, holder.ok_or(field_error("becomes", FieldFault::Unknown))?.key));
+        }
+        RollChange::ReplaceOwner { replaced_name: None, document } => {
+            content.owners.clear();
+            document
+        }
+        RollChange::ReplaceOwner { replaced_name: Some(name), document } => {
+            let name = typed::name(name);
+            let old_len = content.owners.len();
+            content.owners.retain(|owner| typed::name(&owner.name) != name);
+            if content.owners.len() == old_len {
+                return Err(field_error("instead_of", FieldFault::Unknown).into());
+            }
+            document
+        }
+        RollChange::AddOwner(document) => document,
+        RollChange::NewUnit { .. } => return Err(Fault::Impossible("a new unit, handled above").into()),
+    };
+    // A unit that was sold is no longer the developer's, and its new owners have to choose their representative again.
+    content.developer = None;
+    content.representative = None;
+    let owner = build_owner(ctx, community, person, document)?;
+    let holder = owner.key(ctx.vault, community, unit);
+    content.owners.push(owner);
+    Ok((Some(content), holder))
+}
+
+fn build_owner(ctx: &Context<'_>, community: &str, person: &PersonalData, document: &DocumentData) -> Result<rolls::Owner> {
+    let invalid = field_error("id_number", FieldFault::Characters);
+    let number = match &document.id_number {
+        Some(number) => Some(typed::number(number).ok_or(invalid)?),
+        None => None,
+    };
+    let line = |name, text: &Option<String>| text.as_ref().map(|text| fields::line(name, text, 60)).transpose();
+    let mut owner = rolls::Owner::new(ctx.vault, community, typed::name(&person.name), number.as_ref());
+    owner.share = line("share", &document.share)?;
+    owner.certificate = line("certificate", &document.certificate)?.unwrap_or_default();
+    owner.guardian = line("guardian", &document.guardian)?;
+    Ok(owner)
+}

@@ -1,0 +1,167 @@
+//! How claimants find their claims again: in 我家, or by a code to the phone that they gave. Neither way reads the roll's flats.
+
+use std::collections::BTreeMap;
+use std::net::IpAddr;
+
+use jiff::civil::{Date, DateTime};
+use yepiao_assembly::roll_import::typed;
+use yepiao_assembly::spelling::name;
+use yepiao_election::serial::Serial;
+use yepiao_election::time::{DAY_MS, to_beijing_time};
+use yepiao_store::Millis;
+use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Holders};
+use zeroize::Zeroizing;
+
+use crate::base::{fields, token};
+use crate::owners::claims::PersonalData;
+use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
+use crate::owners::pass::{self, Owner, PASS_TTL_MS};
+use crate::owners::rolls;
+use crate::{Context, Error, Refusal, Result};
+
+/// The staff answer a change of number within three days.
+const PHONE_CHANGE_DUE_MS: Millis = 3 * DAY_MS;
+/// The most claims that are listed for one person. A stranger can file any number with somebody's phone.
+const MAX_LISTED: u8 = 50;
+
+/// A claim with the staff's answer.
+pub struct OwnClaim {
+    pub claim: Claim,
+    pub answer: Option<Zeroizing<String>>,
+}
+
+/// What a code to a typed phone gives.
+pub struct PhonePass {
+    pub secret: Zeroizing<String>,
+    /// The claims that were filed with this phone, newest first.
+    pub claims: Vec<OwnClaim>,
+}
+
+pub(super) fn digest_phone(ctx: &Context<'_>, community: &str, phone: &str) -> String {
+    ctx.vault.keyed_digest("claim_phone", &[community, phone])
+}
+
+fn name_pass_scope(community: &str) -> String {
+    format!("claims|{community}")
+}
+
+/// Whether `secret` is a pass for this phone that has not ended.
+pub(super) fn proves_phone(ctx: &Context<'_>, community: &str, secret: &str, phone: &str) -> bool {
+    pass::read_pass::<String>(ctx, &name_pass_scope(community), secret)
+        .is_ok_and(|key| key == digest_phone(ctx, community, phone))
+}
+
+/// The owner whose pass this is. `None` if it is no owner's pass, or has ended.
+pub(super) fn find_pass_owner(ctx: &mut Context<'_>, community: &str, secret: &str) -> Result<Option<Owner>> {
+    match pass::authenticate_remembered(ctx, community, secret) {
+        Ok(owner) => Ok(Some(owner)),
+        Err(Error::Refused(_)) => Ok(None),
+        Err(error) => Err(error),
+    }
+}
+
+/// Sends a code to a phone that the visitor at `address` has typed, whether or not a claim has it.
+pub fn send_code(ctx: &mut Context<'_>, community: &str, phone: &str, address: Option<IpAddr>) -> Result<SentCode> {
+    let phone = Zeroizing::new(fields::phone(phone)?);
+    let scope = CodeScope { community, purpose: Purpose::Owner, subject: &digest_phone(ctx, community, &phone) };
+    codes::send_to_typed_number(ctx, scope, &phone, address).map_err(|error| match error {
+        // Its text is about petitions.
+        Error::Refused(Refusal::TypedCodesSpent { .. }) => Refusal::ClaimCodesSpent.into(),
+        other => other,
+    })
+}
+
+/// Checks the code. A refusal is returned inside `Ok`, so that the transaction commits and the attempt is counted.
+pub fn issue_pass(ctx: &mut Context<'_>, community: &str, phone: &str, code: (&str, &str)) -> Result<Result<PhonePass, Refusal>> {
+    let phone = Zeroizing::new(fields::phone(phone)?);
+    let key = digest_phone(ctx, community, &phone);
+    let scope = CodeScope { community, purpose: Purpose::Owner, subject: &key };
+    if let Err(refusal) = codes::check_sent_to(ctx, scope, Some(&phone), code)? {
+        return Ok(Err(refusal));
+    }
+    let mut rows = claim::list_by_phone(ctx.conn, community, &key, MAX_LISTED.into())?;
+    rows.extend(claim::list_without_phone_key(ctx.conn, community)?);
+    let claims = select_own(ctx, rows, |_, person| person.phone == phone)?;
+    let secret = pass::write_pass(ctx, &name_pass_scope(community), &key, ctx.now.saturating_add(PASS_TTL_MS))?;
+    Ok(Ok(PhonePass { secret, claims }))
+}
+
+/// The owner's claims, newest first.
+pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<OwnClaim>> {
+    let phone = rolls::find_sms_number(ctx, community, owner.phone_holder())?;
+    let mut rows = claim::list_by_holder(ctx.conn, community, &owner.holder, MAX_LISTED.into())?;
+    if let Some(phone) = &phone {
+        let key = digest_phone(ctx, community, phone);
+        rows.extend(claim::list_by_phone(ctx.conn, community, &key, MAX_LISTED.into())?);
+    }
+    select_own(ctx, rows, |holder, person| belongs_to((holder, person), owner, phone.as_ref()))
+}
+
+/// A family or an agent shares one number, so the name must agree too. A co-owner's phone opens only what was filed with it.
+fn belongs_to((holder, person): (Option<&str>, &PersonalData), owner: &Owner, phone: Option<&Zeroizing<String>>) -> bool {
+    holder.map_or_else(
+        || phone == Some(&person.phone) && name::is_same(&typed::name(&person.name), &typed::name(&owner.name)),
+        |holder| holder == owner.holder && (owner.phone_lender.is_none() || phone == Some(&person.phone)),
+    )
+}
+
+/// `is_own` takes a claim's right holder and its personal data.
+fn select_own(
+    ctx: &mut Context<'_>,
+    holders: Holders,
+    is_own: impl Fn(Option<&str>, &PersonalData) -> bool,
+) -> Result<Vec<OwnClaim>> {
+    let holders: BTreeMap<String, Option<String>> = holders.into_iter().collect();
+    let ids: Vec<&str> = holders.keys().map(String::as_str).collect();
+    let mut rows = claim::by_ids(ctx.conn, &ids)?;
+    rows.sort_by(|one, other| other.id.cmp(&one.id));
+    let mut claims = Vec::new();
+    for claim in rows {
+        let holder = holders.get(&claim.id).and_then(Option::as_deref);
+        if let Some(person) = PersonalData::unseal(ctx, &claim)?.filter(|person| is_own(holder, person)) {
+            claims.push(OwnClaim { claim, answer: person.answer });
+        }
+    }
+    claims.truncate(MAX_LISTED.into());
+    Ok(claims)
+}
+
+/// Returns the claim with this number. `secret` is the claim's own, a pass for its phone, or its owner's pass. A wrong one gives
+/// the same error as an unknown number.
+pub fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<Claim> {
+    let number = Serial::parse(number).map_err(|_| Refusal::ClaimUnknown)?.to_string();
+    let claim = claim::by_number(ctx.conn, &number)?.ok_or(Refusal::ClaimUnknown)?;
+    if claim::has_secret(ctx.conn, &claim.id, &token::sha256_hex(secret))? {
+        return Ok(claim);
+    }
+    let person = PersonalData::unseal(ctx, &claim)?.ok_or(Refusal::ClaimUnknown)?;
+    if proves_phone(ctx, &claim.community_id, secret, &person.phone) {
+        return Ok(claim);
+    }
+    let owner = find_pass_owner(ctx, &claim.community_id, secret)?.ok_or(Refusal::ClaimUnknown)?;
+    let phone = rolls::find_sms_number(ctx, &claim.community_id, owner.phone_holder())?;
+    let holder = claim::find_holder(ctx.conn, &claim.id)?;
+    if belongs_to((holder.as_deref(), &person), &owner, phone.as_ref()) { Ok(claim) } else { Err(Refusal::ClaimUnknown.into()) }
+}
+
+/// Like [`find_by_secret`], for erasing the claim or a document. An owner's pass is not enough: the chair can get one, and so can
+/// whoever holds a remembered phone.
+pub fn find_to_erase(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<Claim> {
+    let claim = find_by_secret(ctx, number, secret)?;
+    if find_pass_owner(ctx, &claim.community_id, secret)?.is_some() { Err(Refusal::OwnerCodeNeeded.into()) } else { Ok(claim) }
+}
+
+/// The day by which a change of number is answered if it is asked for at this time.
+pub fn to_due_day(filed_at: Millis) -> Option<Date> {
+    to_beijing_time(filed_at.saturating_add(PHONE_CHANGE_DUE_MS)).map(DateTime::date)
+}
+
+/// The day by which the claimant was promised an answer. Only a waiting change of number has one.
+pub fn find_due_day(claim: &Claim) -> Option<Date> {
+    to_due_day(claim.created_at).filter(|_| claim.is_phone_change && claim.state == ClaimStatus::Open)
+}
+
+/// The earliest such day of a community.
+pub(crate) fn find_earliest_due_day(ctx: &mut Context<'_>, community: &str) -> Result<Option<Date>> {
+    Ok(claim::find_oldest_open_phone_change(ctx.conn, community)?.and_then(to_due_day))
+}

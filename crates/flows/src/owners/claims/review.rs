@@ -1,0 +1,113 @@
+//! Lets the preparatory group view and reject claims.
+
+use yepiao_assembly::message::set::Decision as Notice;
+use yepiao_assembly::roll_import::typed;
+use yepiao_election::roll::UnitAddress;
+use yepiao_store::base::file::File;
+use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Decision, RejectionReason};
+use zeroize::Zeroizing;
+
+use crate::accounts::audit::{self, Action};
+use crate::base::fields;
+use crate::base::files::{self, Kind, Owner};
+use crate::owners::claims::{PersonalData, RETENTION_MS};
+use crate::owners::messages;
+use crate::owners::rolls::{self, UnitContent, amend};
+use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result};
+
+/// Returns a page of the community's claims, oldest first. Personal data is not included.
+pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, after: &str, limit: i64) -> Result<Vec<Claim>> {
+    Ok(claim::page(ctx.conn, access.community(), after, limit)?)
+}
+
+/// Returns the claimant's name for use in searches, normalised like the names on the roll. `None` if it was erased.
+pub fn claimant_name(ctx: &Context<'_>, claim: &Claim) -> Result<Option<Zeroizing<String>>> {
+    Ok(PersonalData::unseal(ctx, claim)?.map(|person| Zeroizing::new(typed::name(&person.name))))
+}
+
+pub(crate) fn get(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Claim> {
+    claim::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)
+}
+
+/// A claim with all the information needed to decide it.
+pub struct ClaimDetails {
+    pub claim: Claim,
+    /// The claimant's personal data; `None` once erased.
+    pub person: Option<PersonalData>,
+    /// The claim's documents.
+    pub files: Vec<File>,
+    /// The newest version of the roll, which a confirmation would amend.
+    pub roll_version: Option<String>,
+    /// The claimed unit in the newest version of the roll.
+    pub unit: Option<UnitContent>,
+}
+
+/// The address of the unit that a claim is about.
+pub(super) fn address(claim: &Claim) -> UnitAddress {
+    UnitAddress { building: claim.building.clone(), stair: claim.stair.clone(), room: claim.room.clone() }
+}
+
+/// Returns everything about a claim. The access is recorded in the audit log.
+pub fn get_details(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<ClaimDetails> {
+    let claim = get(ctx, access, id)?;
+    audit::record_in_community(ctx, access, Action::LookedAtClaim, id, &[])?;
+    let (person, files) = super::load_private_data(ctx, &claim)?;
+    let base = rolls::latest(ctx, access.community())?.map(|version| version.id);
+    let unit = amend::find_unit(ctx, access.community(), &address(&claim))?;
+    Ok(ClaimDetails { claim, person, files, roll_version: base, unit })
+}
+
+/// Returns one document of a claim. The access is recorded in the audit log.
+pub fn get_file(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, file: &str) -> Result<(File, Zeroizing<Vec<u8>>)> {
+    let claim = get(ctx, access, id)?;
+    let file_and_bytes = files::open(ctx, Owner(Kind::Claim, &claim.id), file)?;
+    audit::record_in_community(ctx, access, Action::LookedAtClaim, id, &[("file", file.into())])?;
+    Ok(file_and_bytes)
+}
+
+/// Returns an undecided claim and its personal data. Refused if the claim was changed since `version`.
+pub(super) fn load_undecided_claim(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    (id, version): (&str, i64),
+) -> Result<(Claim, PersonalData)> {
+    let claim = get(ctx, access, id)?;
+    if claim.version != version {
+        return Err(Refusal::Stale.into());
+    }
+    super::check_undecided(&claim)?;
+    let person = PersonalData::unseal(ctx, &claim)?.ok_or(Fault::Impossible("an open claim without its claimant"))?;
+    Ok((claim, person))
+}
+
+/// Stores a decision, unless the claim was changed meanwhile.
+pub(super) fn save_decision(ctx: &mut Context<'_>, claim: &Claim, decision: &Decision) -> Result<()> {
+    if !claim::decide(ctx.conn, &claim.id, claim.version, decision)? {
+        return Err(Refusal::Stale.into());
+    }
+    files::set_expiry(ctx, Owner(Kind::Claim, &claim.id), decision.erase_at)
+}
+
+/// Rejects a claim. `reason` names a [`RejectionReason`]; `answer` is free text for the claimant.
+pub fn reject(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    (id, version): (&str, i64),
+    reason: &str,
+    answer: &str,
+) -> Result<Claim> {
+    let (claim, person) = load_undecided_claim(ctx, access, (id, version))?;
+    let reason: RejectionReason = fields::parse_enum("reason", reason)?;
+    messages::notify_of_decision(ctx, access.community(), Notice::ClaimRejected, &person.phone, &[])?;
+    let decision = Decision {
+        state: ClaimStatus::Rejected,
+        decided_at: ctx.now,
+        reason: Some(reason),
+        person: Some(person.with_answer(answer)?.seal(ctx, id)?),
+        roll_id: None,
+        erase_at: Some(ctx.now.saturating_add(RETENTION_MS)),
+    };
+    save_decision(ctx, &claim, &decision)?;
+    audit::record_in_community(ctx, access, Action::ClaimRejected, id, &[("reason", reason.as_str().into())])?;
+    get(ctx, access, id)
+}

@@ -1,0 +1,187 @@
+//! One-time codes of staff accounts, for the [`second_factor`]. They have the form, life and attempts of the owners' codes.
+//!
+//! They belong to no estate, so they go past the queue: the caller sends one once its transaction is committed. They need no
+//! challenge, because only somebody with the password or a session can ask for one or try it.
+
+use subtle::ConstantTimeEq as _;
+use yepiao_election::serial::typed_characters;
+use yepiao_election::time::DAY_MS;
+use yepiao_store::Millis;
+use yepiao_store::accounts::sign_in::{self, SignInEvent};
+use yepiao_store::accounts::staff_code::{self, StaffCode};
+use yepiao_store::accounts::{account, company_staff, membership, office};
+use yepiao_store::owners::code::{self, RateLimit};
+use zeroize::Zeroizing;
+
+use super::{CODE_TTL_MS, MAX_ATTEMPTS, MIN_INTERVAL_MS, generate_code};
+use crate::accounts::audit::{self, Action};
+use crate::accounts::roles::Role;
+use crate::accounts::second_factor::{self, CodeRecipient, EnteredCode};
+use crate::owners::sms_budget::{self, Share};
+use crate::{Context, Refusal, Result};
+
+/// Codes of one account to one phone. Carriers pass no more.
+const PHONE_LIMIT: RateLimit = RateLimit { max: 10, period: DAY_MS, min_interval: MIN_INTERVAL_MS };
+/// Codes of one account to numbers that it types.
+const TYPED_LIMIT: RateLimit = RateLimit { max: 5, period: DAY_MS, min_interval: 0 };
+/// Codes of one [`Group`]. A chair can make any number of accounts, and must not use up the messages with which everybody else
+/// signs in. The interval is negative, so that a request that is overtaken by a later one still counts.
+const GROUP_LIMIT: RateLimit = RateLimit { max: 600, period: DAY_MS, min_interval: -DAY_MS };
+/// Those of them that go to numbers that nobody has proved.
+const UNPROVED_LIMIT: RateLimit = RateLimit { max: 200, period: DAY_MS, min_interval: -DAY_MS };
+/// Notices of reset links to one account.
+const RESET_NOTICE_LIMIT: RateLimit = RateLimit { max: 3, period: DAY_MS, min_interval: 0 };
+/// How long a code of the operator is valid, in minutes. It is passed on by a call.
+pub const OPERATOR_CODE_MINUTES: i64 = 30;
+/// Stands for the phone in a code of the operator.
+const OPERATOR: &str = "operator";
+
+/// A code that is stored, with the phone to send it to.
+pub struct IssuedCode {
+    id: String,
+    /// The rate limits that it was counted in.
+    limit_keys: Vec<String>,
+    share: Share,
+    pub phone: Zeroizing<String>,
+    pub code: Zeroizing<String>,
+    pub expires_at: Millis,
+    pub resend_at: Millis,
+}
+
+fn digest_recipient(ctx: &Context<'_>, account: &str, phone: &str) -> String {
+    ctx.vault.keyed_digest("staff_code_recipient", &[account, phone])
+}
+
+fn digest_code(ctx: &Context<'_>, id: &str, code: &str) -> String {
+    ctx.vault.keyed_digest("staff_code", &[id, code])
+}
+
+/// Stores a new code, and returns its id and digits.
+fn store_code(ctx: &mut Context<'_>, recipient_digest: String, expires_at: Millis) -> Result<(String, Zeroizing<String>)> {
+    let (id, code) = (ctx.new_id(), generate_code(ctx.rng));
+    let row = StaffCode { digest: digest_code(ctx, &id, &code), id, recipient_digest, attempts: 0, expires_at };
+    staff_code::add(ctx.conn, &row)?;
+    Ok((row.id, code))
+}
+
+/// The accounts that share a day's messages. Whom a chair cannot appoint is in no group with those whom a chair can.
+struct Group {
+    /// The key of [`GROUP_LIMIT`].
+    key: String,
+    /// The key of [`UNPROVED_LIMIT`].
+    unproved_key: String,
+    /// No budget stops an operator, who has to sign in to raise it.
+    share: Share,
+}
+
+fn find_group(ctx: &mut Context<'_>, id: &str) -> Result<Group> {
+    let roles = membership::list_by_account(ctx.conn, id)?;
+    let (kind, place, share) = if account::by_id(ctx.conn, id)?.is_some_and(|row| row.operator) {
+        ("operators", String::new(), Share::Operator)
+    } else if let Some(office) = office::list_by_account(ctx.conn, id)?.into_iter().next() {
+        ("office", office.id, Share::SignIn)
+    } else if let Some(row) = roles.iter().find(|row| row.role == Role::Supervisor) {
+        ("supervisors", row.community_id.clone(), Share::SignIn)
+    } else {
+        // Accounts without an estate are one group.
+        let mut estates = roles.into_iter().map(|row| row.community_id).chain(company_staff::list_communities(ctx.conn, id)?);
+        ("staff", estates.next().unwrap_or_default(), Share::SignIn)
+    };
+    let [key, unproved_key] =
+        ["staff_code_group", "staff_code_unproved"].map(|purpose| ctx.vault.keyed_digest(purpose, &[kind, place.as_str()]));
+    Ok(Group { key, unproved_key, share })
+}
+
+pub fn create(ctx: &mut Context<'_>, recipient: &CodeRecipient) -> Result<IssuedCode> {
+    let account = recipient.account.as_str();
+    let recipient_digest = digest_recipient(ctx, account, &recipient.phone);
+    let Group { key, unproved_key, share } = find_group(ctx, account)?;
+    let mut limits = vec![(recipient_digest.clone(), PHONE_LIMIT)];
+    if recipient.is_typed {
+        limits.push((ctx.vault.keyed_digest("staff_code_typed", &[account]), TYPED_LIMIT));
+    }
+    if recipient.is_typed || !sign_in::has_event(ctx.conn, account, SignInEvent::Code)? {
+        limits.push((unproved_key, UNPROVED_LIMIT));
+    }
+    limits.push((key, GROUP_LIMIT));
+    for (key, limit) in &limits {
+        if let Some(until) = code::consume_rate_limit(ctx.conn, key, ctx.now, *limit)? {
+            return Err(Refusal::CodeTooSoon { until }.into());
+        }
+    }
+    let (expires_at, resend_at) = (ctx.now.saturating_add(CODE_TTL_MS), ctx.now.saturating_add(MIN_INTERVAL_MS));
+    let (id, code) = store_code(ctx, recipient_digest, expires_at)?;
+    sms_budget::spend(ctx, share)?;
+    let limit_keys = limits.into_iter().map(|(key, _)| key).collect();
+    Ok(IssuedCode { id, limit_keys, share, phone: recipient.phone.clone(), code, expires_at, resend_at })
+}
+
+/// Takes back a code that could not be sent, so that asking while SMS are out does not use up the day's codes. One that was
+/// guessed at meanwhile stays counted.
+pub fn cancel(ctx: &mut Context<'_>, issued: &IssuedCode) -> Result<()> {
+    if staff_code::delete_untried(ctx.conn, &issued.id)? {
+        for key in &issued.limit_keys {
+            staff_code::refund_rate_limit(ctx.conn, key)?;
+        }
+    }
+    // Otherwise one account, with a number that the provider refuses, could spend everybody's share.
+    sms_budget::refund(ctx, issued.share, issued.expires_at.saturating_sub(CODE_TTL_MS))
+}
+
+/// Makes a code that the operator passes on, for somebody whom no SMS reaches.
+pub fn create_from_cli(ctx: &mut Context<'_>, account: &str) -> Result<Zeroizing<String>> {
+    let recipient_digest = digest_recipient(ctx, account, OPERATOR);
+    let expires_at = ctx.now.saturating_add(OPERATOR_CODE_MINUTES.saturating_mul(60_000));
+    let (_, code) = store_code(ctx, recipient_digest, expires_at)?;
+    audit::record(ctx, audit::SERVICE_CHAIN, None, Action::SignInCodeMade, account, &[])?;
+    Ok(code)
+}
+
+/// Checks codes, and uses them up only if all are right. A refusal is returned inside `Ok`, so that the attempt is counted.
+pub(crate) fn check(ctx: &mut Context<'_>, account: &str, entered: &[EnteredCode<'_>]) -> Result<Result<(), Refusal>> {
+    let mut matched_ids = Vec::new();
+    for code in entered {
+        let input = Zeroizing::new(typed_characters(code.input).collect::<String>());
+        let mut candidates = Vec::new();
+        for phone in code.phone.into_iter().chain(code.takes_operators.then_some(OPERATOR)) {
+            let recipient_digest = digest_recipient(ctx, account, phone);
+            candidates.extend(staff_code::increment_attempts(ctx.conn, &recipient_digest, ctx.now, MAX_ATTEMPTS)?);
+        }
+        if candidates.is_empty() {
+            return Ok(Err(Refusal::CodeWorthless));
+        }
+        let is_match = |id: &str, digest: &str| bool::from(digest.as_bytes().ct_eq(digest_code(ctx, id, &input).as_bytes()));
+        let Some((id, _)) = candidates.into_iter().find(|(id, digest)| is_match(id, digest)) else {
+            return Ok(Err(Refusal::CodeWrong));
+        };
+        matched_ids.push(id);
+    }
+    for id in matched_ids {
+        if !staff_code::delete(ctx.conn, &id)? {
+            return Ok(Err(Refusal::CodeWorthless));
+        }
+    }
+    Ok(Ok(()))
+}
+
+/// The phone to tell that a reset link was made for an account. `None` if it has none, or was told often enough today.
+pub fn reserve_reset_notice(ctx: &mut Context<'_>, account: &str) -> Result<Option<Zeroizing<String>>> {
+    let Some(phone) = second_factor::find_phone(ctx, account)? else { return Ok(None) };
+    let Group { key, unproved_key, share } = find_group(ctx, account)?;
+    let mut limits = vec![(ctx.vault.keyed_digest("reset_notice", &[account]), RESET_NOTICE_LIMIT)];
+    if !sign_in::has_event(ctx.conn, account, SignInEvent::Code)? {
+        limits.push((unproved_key, UNPROVED_LIMIT));
+    }
+    limits.push((key, GROUP_LIMIT));
+    for (key, limit) in limits {
+        if code::consume_rate_limit(ctx.conn, &key, ctx.now, limit)?.is_some() {
+            return Ok(None);
+        }
+    }
+    sms_budget::spend(ctx, share)?;
+    Ok(Some(phone))
+}
+
+pub(crate) fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
+    Ok(staff_code::delete_expired(ctx.conn, ctx.now)?)
+}

@@ -1,0 +1,332 @@
+//! Tests of codes: limits, expiry and use. The flows that send codes are tested over HTTP and with both databases in `tests/service`.
+
+use rand_core::SeedableRng as _;
+use yepiao_assembly::message::text::Text;
+use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::{self as store, Connection};
+
+use super::*;
+use crate::base::cache::Cache;
+use crate::base::secrets::Secrets;
+use crate::base::vault::Vault;
+use crate::owners::sending;
+
+const COMMUNITY: &str = "c1";
+const PHONE: &str = "13804312345";
+const SCOPE: CodeScope<'static> =
+    CodeScope { community: COMMUNITY, purpose: Purpose::SelfNomination, subject: "poll|3栋2单元501|王小明" };
+
+/// A database with one community, a clock, a vault.
+struct Fixture {
+    conn: Connection,
+    now: Millis,
+    rng: ChaCha20Rng,
+    vault: Vault,
+    cache: Cache,
+}
+
+impl Fixture {
+    fn new() -> Self {
+        let mut conn = Connection::open("sqlite::memory:").unwrap();
+        store::migrate(&mut conn).unwrap();
+        for id in [COMMUNITY, "c2"] {
+            let row = Community {
+                id: id.into(),
+                version: 1,
+                name: "湖光小区".into(),
+                address: "湖光路".into(),
+                rules: "national".into(),
+                time_zone: "Asia/Shanghai".into(),
+                created_at: 0,
+                group_formed_on: None,
+                rehearsal_of: None,
+                wipe_at: None,
+                office_id: None,
+            };
+            community::add(&mut conn, &row).unwrap();
+        }
+        let vault = Vault::new(&Secrets::demo()).unwrap();
+        Self { conn, now: 1_800_000_000_000, rng: ChaCha20Rng::from_seed([5; 32]), vault, cache: Cache::default() }
+    }
+
+    fn work(&mut self) -> Context<'_> {
+        Context::for_test(&mut self.conn, self.now, &mut self.rng, &self.vault, &self.cache)
+    }
+
+    /// Runs in its own transaction, as the API layer does.
+    fn in_transaction<T>(&mut self, work: impl FnOnce(&mut Context<'_>) -> Result<T, Error>) -> Result<T, Error> {
+        let (now, rng, vault, cache) = (self.now, &mut self.rng, &self.vault, &self.cache);
+        store::write(&mut self.conn, |conn| work(&mut Context::for_test(conn, now, rng, vault, cache)))
+    }
+
+    fn send(&mut self, scope: CodeScope<'_>, phone: Option<&str>) -> Result<SentCode, Error> {
+        self.in_transaction(|work| send(work, scope, phone))
+    }
+
+    fn resend(&mut self, sent: &SentCode, phone: Option<&str>) -> Result<SentCode, Error> {
+        self.in_transaction(|work| resend(work, SCOPE, &sent.challenge, phone))
+    }
+
+    fn check(&mut self, scope: CodeScope<'_>, sent: &SentCode, input: &str) -> Result<(), Refusal> {
+        self.in_transaction(|work| check_sent_to(work, scope, Some(PHONE), (&sent.challenge, input))).unwrap()
+    }
+
+    /// The codes of the messages that are due.
+    fn codes(&mut self) -> Vec<String> {
+        let mut codes = Vec::new();
+        for message in sending::claim_due(&mut self.work(), sending::Room { total: 50, notices: 50 }, false).unwrap() {
+            assert_eq!(message.phone.as_str(), PHONE);
+            codes.push(message.values["code"].to_string());
+        }
+        codes
+    }
+
+    fn advance(&mut self, seconds: i64) {
+        self.now += seconds * 1000;
+    }
+}
+
+fn expect_refusal<T>(result: Result<T, Error>) -> Refusal {
+    match result {
+        Err(Error::Refused(refusal)) => refusal,
+        Err(error) => panic!("{error}"),
+        Ok(_) => panic!("it was done"),
+    }
+}
+
+/// Another code than this one.
+fn wrong_code(code: &str) -> String {
+    let last = if code.ends_with('0') { '1' } else { '0' };
+    format!("{}{last}", &code[..5])
+}
+
+#[test]
+fn whoever_has_the_phone_can_type_the_code_once() {
+    let mut fixture = Fixture::new();
+    let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
+    assert_eq!((sent.expires_at - fixture.now, sent.resend_at - fixture.now), (600_000, 60_000));
+    let code = fixture.codes().remove(0);
+    assert!(code.len() == 6 && code.bytes().all(|b| b.is_ascii_digit()), "{code}");
+    assert_eq!(fixture.check(SCOPE, &sent, &wrong_code(&code)), Err(Refusal::CodeWrong));
+    // People type it in two groups.
+    assert_eq!(fixture.check(SCOPE, &sent, &format!(" {} {} ", &code[..3], &code[3..])), Ok(()));
+    assert_eq!(fixture.check(SCOPE, &sent, &code), Err(Refusal::CodeWorthless));
+}
+
+#[test]
+fn a_code_is_for_one_community_purpose_subject_and_asking() {
+    for scope in [
+        CodeScope { community: "c2", ..SCOPE },
+        CodeScope { purpose: Purpose::Consent, ..SCOPE },
+        CodeScope { subject: "poll|3栋2单元502|王小明", ..SCOPE },
+    ] {
+        let mut fixture = Fixture::new();
+        let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
+        let code = fixture.codes().remove(0);
+        assert_eq!(fixture.check(scope, &sent, &code), Err(Refusal::CodeWorthless), "{scope:?}");
+        let unknown = SentCode { challenge: Zeroizing::new("x".repeat(43)), ..sent };
+        assert_eq!(fixture.check(SCOPE, &unknown, &code), Err(Refusal::CodeWorthless));
+    }
+}
+
+#[test]
+fn a_code_is_for_the_number_that_got_it() {
+    let mut fixture = Fixture::new();
+    let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
+    let code = fixture.codes().remove(0);
+    for phone in [Some("13904310000"), None] {
+        let checked = fixture.in_transaction(|work| check_sent_to(work, SCOPE, phone, (&sent.challenge, &code)));
+        assert_eq!(checked.unwrap(), Err(Refusal::CodeWrong));
+    }
+    assert_eq!(fixture.check(SCOPE, &sent, &code), Ok(()));
+}
+
+#[test]
+fn a_code_of_a_petition_waits_for_others_but_delays_none() {
+    let mut fixture = Fixture::new();
+    let petition = CodeScope { purpose: Purpose::Petition, ..SCOPE };
+    fixture.send(petition, Some(PHONE)).unwrap();
+    fixture.advance(30);
+    assert_eq!(fixture.send(voter("1"), Some(PHONE)).unwrap().delay_ms, 0);
+    assert_eq!(fixture.codes().len(), 2);
+    fixture.advance(35);
+    fixture.send(petition, Some(PHONE)).unwrap();
+    assert!(fixture.codes().is_empty(), "a carrier would drop it");
+    fixture.advance(27);
+    assert_eq!(fixture.codes().len(), 1);
+}
+
+#[test]
+fn guessing_ends_after_five_attempts_even_with_the_right_one() {
+    let mut fixture = Fixture::new();
+    let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
+    let code = fixture.codes().remove(0);
+    for _ in 0..MAX_ATTEMPTS {
+        assert_eq!(fixture.check(SCOPE, &sent, &wrong_code(&code)), Err(Refusal::CodeWrong));
+    }
+    assert_eq!(fixture.check(SCOPE, &sent, &code), Err(Refusal::CodeWorthless));
+    // No second code is sent, because nobody could use it.
+    fixture.advance(60);
+    assert_eq!(expect_refusal(fixture.resend(&sent, Some(PHONE))), Refusal::CodeWorthless);
+    assert!(fixture.codes().is_empty());
+}
+
+#[test]
+fn without_the_challenge_every_valid_code_of_the_subject_counts_once() {
+    let mut fixture = Fixture::new();
+    let mut codes = Vec::new();
+    for scope in [voter("1"), voter("1"), voter("2")] {
+        fixture.send(scope, Some(PHONE)).unwrap();
+        codes.append(&mut fixture.codes());
+        fixture.advance(180);
+    }
+    let try_any = |fixture: &mut Fixture, input: &str| {
+        fixture.in_transaction(|work| check_without_challenge(work, voter("1"), input)).unwrap()
+    };
+    assert_eq!(try_any(&mut fixture, &codes[2]), Err(Refusal::CodeWrong), "somebody else's");
+    // The first one came late, after another had been asked for.
+    assert_eq!(try_any(&mut fixture, &codes[0]), Ok(()));
+    assert_eq!(try_any(&mut fixture, &codes[0]), Err(Refusal::CodeWrong), "it is used up");
+    for _ in 0..MAX_ATTEMPTS {
+        let _ = try_any(&mut fixture, &wrong_code(&codes[1]));
+    }
+    assert_eq!(try_any(&mut fixture, &codes[1]), Err(Refusal::CodeWorthless), "guessing ends after five attempts");
+}
+
+#[test]
+fn after_ten_minutes_it_is_worth_nothing() {
+    let mut fixture = Fixture::new();
+    let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
+    let code = fixture.codes().remove(0);
+    fixture.advance(600);
+    assert_eq!(fixture.check(SCOPE, &sent, &code), Err(Refusal::CodeWorthless));
+    assert_eq!(expect_refusal(fixture.resend(&sent, Some(PHONE))), Refusal::CodeWorthless);
+}
+
+#[test]
+fn it_is_sent_again_once_after_a_minute_and_either_counts() {
+    for index in [0, 1] {
+        let mut fixture = Fixture::new();
+        let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
+        let first = fixture.codes().remove(0);
+        fixture.advance(59);
+        assert_eq!(expect_refusal(fixture.resend(&sent, Some(PHONE))), Refusal::CodeTooSoon { until: sent.resend_at });
+        fixture.advance(1);
+        let resent = fixture.resend(&sent, Some(PHONE)).unwrap();
+        assert_eq!((resent.expires_at, resent.challenge.as_str()), (sent.expires_at, sent.challenge.as_str()));
+        // The first one may have been on its way a little longer.
+        fixture.advance(2);
+        let second = fixture.codes().remove(0);
+        fixture.advance(58);
+        assert_eq!(expect_refusal(fixture.resend(&sent, Some(PHONE))), Refusal::CodeSentTwice);
+        assert!(fixture.codes().is_empty(), "a refusal sends nothing");
+        assert_eq!(fixture.check(SCOPE, &sent, [&first, &second][index]), Ok(()));
+        assert_eq!(fixture.check(SCOPE, &sent, [&second, &first][index]), Err(Refusal::CodeWorthless));
+    }
+}
+
+/// Everything that can be seen from outside, for somebody with a phone on the roll or without.
+fn observe(phone: Option<&str>) -> Vec<String> {
+    let mut fixture = Fixture::new();
+    let mut observations = Vec::new();
+    let sent = fixture.send(SCOPE, phone).unwrap();
+    observations.push(format!("{} {} {}", sent.challenge.len(), sent.expires_at, sent.resend_at));
+    observations.push(format!("{:?}", expect_refusal(fixture.send(SCOPE, phone))));
+    fixture.advance(60);
+    let resent = fixture.resend(&sent, phone).unwrap();
+    observations.push(format!("{} {}", resent.expires_at, resent.resend_at));
+    let valid_codes = fixture.codes();
+    for guess in 0..6 {
+        let guess = format!("{guess:06}");
+        assert!(!valid_codes.contains(&guess));
+        observations.push(format!("{:?}", fixture.check(SCOPE, &sent, &guess)));
+    }
+    for _ in 0..12 {
+        fixture.advance(60);
+        observations
+            .push(fixture.send(SCOPE, phone).map_or_else(|error| format!("{error:?}"), |sent| sent.expires_at.to_string()));
+    }
+    observations
+}
+
+#[test]
+fn nobody_can_tell_whether_there_was_anybody_to_send_it_to() {
+    let with_phone = observe(Some(PHONE));
+    assert_eq!(with_phone, observe(None));
+    assert_eq!(with_phone, observe(Some("0431-8812345")), "a phone that cannot be sent to");
+    assert!(with_phone.last().unwrap().contains("CodeTooSoon"), "{with_phone:?}");
+}
+
+/// Somebody with a slip, who shares a phone with others.
+const fn voter(subject: &str) -> CodeScope<'_> {
+    CodeScope { community: COMMUNITY, purpose: Purpose::Cast, subject }
+}
+
+#[test]
+fn two_of_a_family_get_their_codes_one_after_the_other_and_know_when() {
+    let mut fixture = Fixture::new();
+    let first = fixture.send(voter("1"), Some(PHONE)).unwrap();
+    let second = fixture.send(voter("2"), Some(PHONE)).unwrap();
+    assert_eq!((first.delay_ms, second.delay_ms, second.sent_at - fixture.now), (0, 62_000, 62_000));
+    assert_eq!(fixture.codes().len(), 1);
+    fixture.advance(61);
+    assert!(fixture.codes().is_empty(), "a carrier would drop it");
+    fixture.advance(1);
+    let code = fixture.codes().remove(0);
+    // It is good for ten minutes from when it came.
+    fixture.advance(599);
+    assert_eq!(fixture.check(voter("2"), &second, &code), Ok(()));
+}
+
+#[test]
+fn one_phone_gets_five_codes_an_hour_and_ten_a_day_and_voters_are_told_when_the_next_can_come() {
+    let mut fixture = Fixture::new();
+    let mut sent = 0;
+    let mut subject = 0;
+    let start = fixture.now;
+    while fixture.now < start + 3 * 3_600_000 {
+        subject += 1;
+        match fixture.send(voter(&subject.to_string()), Some(PHONE)) {
+            Ok(_) => sent += 1,
+            Err(error) => {
+                let Refusal::PhoneBusy { until } = expect_refusal::<()>(Err(error)) else { panic!("another refusal") };
+                assert!(until > fixture.now);
+                fixture.now = until;
+            }
+        }
+    }
+    assert_eq!(sent, 10);
+    assert_eq!(fixture.now, start + 24 * 3_600_000 + 2_000, "a day after the first");
+    fixture.send(voter("the next day"), Some(PHONE)).unwrap();
+}
+
+#[test]
+fn who_only_names_a_person_is_not_told_what_else_the_phone_gets() {
+    let mut fixture = Fixture::new();
+    for n in 0..12 {
+        let subject = format!("subject {n}");
+        let sent = fixture.send(CodeScope { subject: &subject, ..SCOPE }, Some(PHONE)).unwrap();
+        assert_eq!((sent.delay_ms, sent.sent_at, sent.expires_at), (0, fixture.now, fixture.now + 600_000));
+    }
+    fixture.advance(300);
+    assert_eq!(fixture.codes().len(), 5);
+}
+
+#[test]
+fn every_purpose_has_a_text_of_its_own() {
+    let mut names = Vec::new();
+    for purpose in [Purpose::SelfNomination, Purpose::Consent, Purpose::Cast, Purpose::Release, Purpose::Record, Purpose::Owner] {
+        let values = [("purpose", display_name(purpose)), ("code", "402917")];
+        let values = values.map(|(name, value)| (name.to_owned(), Zeroizing::new(value.to_owned()))).into();
+        names.push(Text::of(Kind::Code, &values).unwrap().0.name);
+    }
+    assert_eq!(names, ["code_nomination", "code_consent", "code_vote", "code_slip", "code_record", "code_estate"]);
+}
+
+#[test]
+fn a_night_does_not_keep_whoever_waits() {
+    let mut fixture = Fixture::new();
+    fixture.now = "2026-03-17T23:30:00+08:00".parse::<jiff::Timestamp>().unwrap().as_millisecond();
+    fixture.send(SCOPE, Some(PHONE)).unwrap();
+    assert_eq!(fixture.codes().len(), 1);
+}

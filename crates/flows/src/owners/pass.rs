@@ -1,0 +1,193 @@
+//! How an owner without an account proves who they are on the estate's page: flat, name and a code to the phone on the roll
+//! give a pass. Until the code is entered, no reply reveals whether somebody is on the roll. A change of the owner's number
+//! ends the pass. A browser can also remember the owner ([`super::remembered`]), which gives passes of less power.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use subtle::ConstantTimeEq as _;
+use yepiao_election::roll::UnitAddress;
+use yepiao_store::Millis;
+use yepiao_store::accounts::community;
+use zeroize::Zeroizing;
+
+use crate::base::column;
+use crate::owners::claimed_identity::ClaimedIdentity;
+use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
+use crate::owners::{phone_changes, rolls};
+use crate::{Context, Error, Refusal, Result};
+
+/// How long a pass is valid: an hour, enough to read a draft and to comment on it.
+pub(crate) const PASS_TTL_MS: Millis = 60 * 60 * 1000;
+
+/// An owner who has entered the code, within the hour or before the browser remembered them.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Owner {
+    /// The right holder's lookup key.
+    pub(crate) holder: String,
+    /// The flat that the owner named, as the roll spells it.
+    pub unit: UnitAddress,
+    /// The name as the roll has it.
+    pub name: Zeroizing<String>,
+    /// The key of the co-owner whose phone got the code, because this owner has no number. That proves the one flat only.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) phone_lender: Option<String>,
+    /// Whether the pass came from the cookie. That follows from its scope, so that no earlier release takes it for a code's.
+    #[serde(skip)]
+    pub(crate) is_remembered: bool,
+}
+
+impl Owner {
+    /// The key of the right holder whose number got the code.
+    pub(crate) fn phone_holder(&self) -> &str {
+        self.phone_lender.as_deref().unwrap_or(&self.holder)
+    }
+
+    /// Names the owner and the flat, however they were typed.
+    pub(crate) fn code_subject(&self) -> String {
+        format!("{}|{}", self.unit.sort_key(), self.holder)
+    }
+
+    /// A count that grows when the owner's number changes, or the one that was lent.
+    fn find_number_version(&self, ctx: &mut Context<'_>, community: &str) -> Result<i64> {
+        let own = phone_changes::find_number_version(ctx, community, &self.holder)?;
+        let Some(lender) = &self.phone_lender else { return Ok(own) };
+        Ok(own.saturating_add(phone_changes::find_number_version(ctx, community, lender)?))
+    }
+
+    /// Whether the newest roll has this owner for the flat that they named, and the co-owner who lent the number.
+    pub fn is_on_roll(&self, ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+        let Some(unit) = rolls::version::find_typed_unit(ctx, community, &self.unit)? else { return Ok(false) };
+        let holders = unit.list_holder_keys(ctx.vault, community);
+        Ok(holders.contains(&self.holder) && self.phone_lender.iter().all(|lender| holders.contains(lender)))
+    }
+}
+
+/// What an owner's pass says.
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct Claims {
+    #[serde(flatten)]
+    pub(super) owner: Owner,
+    /// How often the owner's number had been changed, or they had signed out everywhere. Passes of earlier releases lack it;
+    /// those releases counted no change.
+    #[serde(default)]
+    number_version: i64,
+}
+
+impl Claims {
+    pub(super) fn has_same_number(&self, ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+        Ok(self.owner.find_number_version(ctx, community)? == self.number_version)
+    }
+
+    /// Writes a pass for an hour.
+    pub(super) fn into_pass(self, ctx: &Context<'_>, scope: &str) -> Result<IssuedPass> {
+        let until = ctx.now.saturating_add(PASS_TTL_MS);
+        Ok(IssuedPass { secret: write_pass(ctx, scope, &self, until)?, until, claims: self })
+    }
+}
+
+pub struct IssuedPass {
+    pub secret: Zeroizing<String>,
+    pub until: Millis,
+    pub(super) claims: Claims,
+}
+
+impl IssuedPass {
+    pub const fn owner(&self) -> &Owner {
+        &self.claims.owner
+    }
+}
+
+pub(super) fn remembered_scope(community: &str) -> String {
+    format!("remembered|{community}")
+}
+
+/// A rehearsal has no page of its own, but its owners sign in on the page of its poll.
+pub(super) fn check_estate(ctx: &mut Context<'_>, id: &str) -> Result<()> {
+    community::by_id(ctx.conn, id)?.map(drop).ok_or(Error::NotFound)
+}
+
+/// Sends a code to the owner's phone, if the roll has one. With the `challenge` of an earlier request, sends its second code.
+pub fn send_code(
+    ctx: &mut Context<'_>,
+    community: &str,
+    identity: &ClaimedIdentity,
+    challenge: Option<&str>,
+) -> Result<SentCode> {
+    check_estate(ctx, community)?;
+    let identity = identity.validate()?;
+    let scope = CodeScope { community, purpose: Purpose::Owner, subject: &identity.subject(community) };
+    let phone = identity.reserve_phone(ctx, scope)?;
+    let phone = phone.as_deref().map(String::as_str);
+    match challenge {
+        Some(challenge) => codes::resend(ctx, scope, challenge, phone),
+        None => codes::send(ctx, scope, phone),
+    }
+}
+
+/// Checks the code, and returns a pass. A refusal is returned inside `Ok`, so that the transaction commits and the attempt is
+/// counted.
+pub fn issue_pass(
+    ctx: &mut Context<'_>,
+    community: &str,
+    identity: &ClaimedIdentity,
+    code: (&str, &str),
+) -> Result<Result<IssuedPass, Refusal>> {
+    check_estate(ctx, community)?;
+    let identity = identity.validate()?;
+    let scope = CodeScope { community, purpose: Purpose::Owner, subject: &identity.subject(community) };
+    let (owner, phone) = match identity.check_code(ctx, scope, code)? {
+        Ok(found) => found,
+        Err(refusal) => return Ok(Err(refusal)),
+    };
+    let number_version = owner.find_number_version(ctx, community)?;
+    // On PostgreSQL a change can commit between two statements, and the version would then be the new number's.
+    if rolls::find_sms_number(ctx, community, owner.phone_holder())? != Some(phone) {
+        return Ok(Err(Refusal::CodeWorthless));
+    }
+    Ok(Ok(Claims { owner, number_version }.into_pass(ctx, community)?))
+}
+
+/// Returns the owner who has entered a code within the hour, unless their number was changed since.
+pub fn authenticate(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Owner> {
+    let owner = authenticate_remembered(ctx, community, pass)?;
+    if owner.is_remembered { Err(Refusal::OwnerCodeNeeded.into()) } else { Ok(owner) }
+}
+
+/// Like [`authenticate`], but also takes the pass of a remembered owner. A code's pass may be that of a former owner.
+pub fn authenticate_remembered(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Owner> {
+    let (claims, is_remembered): (Claims, _) = match read_pass(ctx, community, pass) {
+        Ok(claims) => (claims, false),
+        Err(_) => (read_pass(ctx, &remembered_scope(community), pass)?, true),
+    };
+    if !claims.has_same_number(ctx, community)? || (is_remembered && !claims.owner.is_on_roll(ctx, community)?) {
+        return Err(Refusal::OwnerPassEnded.into());
+    }
+    Ok(Owner { is_remembered, ..claims.owner })
+}
+
+/// Refuses a former owner, whose pass only shows their old lines in lists.
+pub(crate) fn check_on_roll(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<()> {
+    if owner.is_remembered || owner.is_on_roll(ctx, community)? { Ok(()) } else { Err(Refusal::FormerOwner.into()) }
+}
+
+/// Writes a pass that names `holder` until a time. It is good only where it is read with the same `scope`.
+pub fn write_pass<T: Serialize>(ctx: &Context<'_>, scope: &str, holder: &T, until: Millis) -> Result<Zeroizing<String>> {
+    let claims = URL_SAFE_NO_PAD.encode(column::to_json("an owner's pass", &(holder, until))?);
+    Ok(Zeroizing::new(format!("{claims}.{}", sign(ctx, scope, &claims))))
+}
+
+/// Returns whom a pass names, unless it is forged, of another scope, or too old.
+pub(crate) fn read_pass<T: DeserializeOwned>(ctx: &Context<'_>, scope: &str, pass: &str) -> Result<T> {
+    let is_signed = |(claims, signature): &(&str, &str)| sign(ctx, scope, claims).as_bytes().ct_eq(signature.as_bytes()).into();
+    let claims = pass.split_once('.').filter(is_signed).and_then(|(claims, _)| URL_SAFE_NO_PAD.decode(claims).ok());
+    match claims.and_then(|claims| serde_json::from_slice::<(T, Millis)>(&claims).ok()) {
+        Some((holder, until)) if ctx.now < until => Ok(holder),
+        _ => Err(Refusal::OwnerPassEnded.into()),
+    }
+}
+
+fn sign(ctx: &Context<'_>, scope: &str, claims: &str) -> String {
+    ctx.vault.keyed_digest("owner_pass", &[scope, claims])
+}

@@ -1,0 +1,167 @@
+//! Decides for some hundred right holders whether their number changes. It reads and writes them together, because an import can
+//! change the numbers of a whole estate.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use yepiao_store::Millis;
+use yepiao_store::owners::roll_contact::{self, Contact};
+use zeroize::Zeroizing;
+
+use crate::owners::phone_changes::history::{History, digest_number};
+use crate::owners::phone_changes::notices::OldNumber;
+use crate::owners::phone_changes::{Arrival, PhoneUpdate};
+use crate::owners::rolls::contact::{BATCH_SIZE, Phones};
+use crate::{Context, Result};
+
+/// A right holder's row, decrypted. The default is a holder without a row.
+#[derive(Clone, Default, PartialEq, Eq)]
+struct Record {
+    id: Option<String>,
+    phones: Phones,
+    version: i64,
+    changed_at: Option<Millis>,
+    history: History,
+}
+
+impl Record {
+    fn old_number(&self) -> Option<OldNumber> {
+        let number = self.phones.sms_number()?;
+        Some(OldNumber { number: Zeroizing::new(number.to_owned()), since: self.changed_at })
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Outcome {
+    /// The number of right holders whose number was given, changed or removed.
+    pub(super) changed: usize,
+    pub(super) old_numbers: Vec<OldNumber>,
+}
+
+pub(super) struct Batch<'c> {
+    community: &'c str,
+    records: BTreeMap<String, Record>,
+    /// The keys of the records that have to be written.
+    edited: BTreeSet<String>,
+}
+
+impl<'c> Batch<'c> {
+    /// Loads the rows of these right holders, and of those whose place they take.
+    pub(super) fn load(ctx: &mut Context<'_>, community: &'c str, updates: &[PhoneUpdate]) -> Result<Self> {
+        let predecessors = updates.iter().flat_map(|update| &update.arrivals).filter_map(Arrival::predecessor);
+        let holders: Vec<String> =
+            updates.iter().map(|update| update.holder.as_str()).chain(predecessors).map(str::to_owned).collect();
+        let mut records = BTreeMap::new();
+        for holders in holders.chunks(BATCH_SIZE) {
+            for contact in roll_contact::list_by_holders(ctx.conn, community, holders)? {
+                let (phones, history) = (Phones::open(ctx, &contact)?, History::read(&contact)?);
+                let (version, changed_at) = (contact.number_version, contact.number_changed_at);
+                records.insert(contact.holder, Record { id: Some(contact.id), phones, version, changed_at, history });
+            }
+        }
+        Ok(Self { community, records, edited: BTreeSet::new() })
+    }
+
+    fn get(&self, holder: &str) -> Record {
+        self.records.get(holder).cloned().unwrap_or_default()
+    }
+
+    fn set(&mut self, holder: &str, record: Record) {
+        if record != self.get(holder) {
+            self.records.insert(holder.to_owned(), record);
+            self.edited.insert(holder.to_owned());
+        }
+    }
+
+    /// The right holder's record with the given numbers. Somebody who only got another key keeps their numbers.
+    fn with_new_numbers(&self, update: &PhoneUpdate) -> Record {
+        let mut record = self.get(&update.holder);
+        for arrival in &update.arrivals {
+            if let Arrival::Continues(key) = arrival
+                && record.phones.is_empty()
+            {
+                record.phones = self.get(key).phones;
+            }
+        }
+        if let Some(given) = &update.given {
+            record.phones.add(given);
+        }
+        record
+    }
+
+    pub(super) fn apply_first_roll(&mut self, update: &PhoneUpdate) {
+        let record = self.with_new_numbers(update);
+        self.set(&update.holder, record);
+    }
+
+    /// Compares the new number with each one that it follows: the holder's own, and that of each predecessor in a flat.
+    pub(super) fn apply(&mut self, ctx: &Context<'_>, update: &PhoneUpdate, outcome: &mut Outcome) {
+        let (own, mut record) = (self.get(&update.holder), self.with_new_numbers(update));
+        let load_predecessor = |arrival: &Arrival| arrival.predecessor().map(|key| self.get(key)).unwrap_or_default();
+        let mut earlier: Vec<Record> = update.arrivals.iter().map(load_predecessor).collect();
+        let departed = own.old_number().filter(|_| update.has_left);
+        // A new key has no past of its own: it is compared only with its predecessors.
+        if !update.is_newcomer || own.phones.sms_number().is_some() {
+            earlier.push(own);
+        }
+        let phones = record.phones.clone();
+        let differs = |other: &Record| other.phones.sms_number() != phones.sms_number();
+        let is_changed = earlier.iter().any(differs);
+        // The past is inherited, so that another key does not clear the mark of a change. A neighbour who comes to a flat does
+        // not take on its earlier numbers, which would cast doubt on the lines for their other flats.
+        let lends_history = |arrival: &Arrival| update.is_newcomer || matches!(arrival, Arrival::Continues(_));
+        for (index, other) in earlier.iter().enumerate() {
+            record.changed_at = record.changed_at.max(other.changed_at);
+            if !update.arrivals.get(index).is_none_or(lends_history) {
+                continue;
+            }
+            record.history.inherit(&other.history);
+            if is_changed || earlier.len() > 1 {
+                record.history.add(other.changed_at, ctx.now, digest_number(ctx, self.community, other.phones.sms_number()));
+            }
+        }
+        if is_changed {
+            record.changed_at = record.changed_at.max(Some(ctx.now));
+            record.version = record.version.saturating_add(1);
+        }
+        self.set(&update.holder, record);
+        for arrival in &update.arrivals {
+            if let Arrival::Continues(key) = arrival
+                && differs(&self.get(key))
+            {
+                self.end_passes(key);
+            }
+        }
+        outcome.changed = outcome.changed.saturating_add(usize::from(is_changed || departed.is_some()));
+        outcome.old_numbers.extend(earlier.iter().filter(|other| differs(other)).filter_map(Record::old_number).chain(departed));
+    }
+
+    fn end_passes(&mut self, holder: &str) {
+        let record = self.get(holder);
+        if record.id.is_some() {
+            self.set(holder, Record { version: record.version.saturating_add(1), ..record });
+        }
+    }
+
+    /// Replaces the edited rows. Deleting and inserting them takes a few statements; updating would take one for each.
+    pub(super) fn write(mut self, ctx: &mut Context<'_>) -> Result<()> {
+        let (mut old_ids, mut rows) = (Vec::new(), Vec::new());
+        for holder in self.edited {
+            let Some(record) = self.records.remove(&holder) else { continue };
+            old_ids.extend(record.id.clone());
+            let id = record.id.unwrap_or_else(|| ctx.new_id());
+            let phones = record.phones.seal(ctx, &id)?;
+            rows.push(Contact {
+                id,
+                community_id: self.community.to_owned(),
+                holder,
+                phones,
+                changed_at: ctx.now,
+                number_version: record.version,
+                number_changed_at: record.changed_at,
+                number_history: record.history.to_column()?,
+            });
+        }
+        roll_contact::delete(ctx.conn, &old_ids)?;
+        Ok(roll_contact::add(ctx.conn, &rows)?)
+    }
+}

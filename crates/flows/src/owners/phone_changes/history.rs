@@ -1,0 +1,98 @@
+//! Which numbers got a right holder's codes in the past. Only their keyed digests are kept.
+
+use std::ops::Range;
+
+use serde::{Deserialize, Serialize};
+use yepiao_store::Millis;
+use yepiao_store::owners::roll_contact::Contact;
+
+use crate::base::column;
+use crate::{Context, Result};
+
+const HISTORY_COLUMN: &str = "roll_contacts.number_history";
+/// Maximum number of periods of one right holder.
+const MAX_PERIODS: usize = 24;
+
+/// A time in which a number got the codes: after `from`, up to and including `until`.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+struct Period {
+    /// `None`: from the beginning.
+    from: Option<Millis>,
+    until: Millis,
+    /// `None` if there was no number, or if it is forgotten.
+    number: Option<String>,
+}
+
+/// The periods of a right holder's own numbers, and of those who had the holder's flats before. They can overlap.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(super) struct History(Vec<Period>);
+
+pub(super) fn digest_number(ctx: &Context<'_>, community: &str, number: Option<&str>) -> Option<String> {
+    number.map(|number| ctx.vault.keyed_digest("phone_history", &[community, number]))
+}
+
+impl History {
+    pub(super) fn read(contact: &Contact) -> Result<Self> {
+        let Some(stored) = &contact.number_history else { return Ok(Self::default()) };
+        Ok(Self(column::from_json(HISTORY_COLUMN, stored)?))
+    }
+
+    pub(super) fn to_column(&self) -> Result<Option<String>> {
+        Ok(if self.0.is_empty() { None } else { Some(column::to_json(HISTORY_COLUMN, &self.0)?) })
+    }
+
+    pub(super) fn add(&mut self, from: Option<Millis>, until: Millis, number: Option<String>) {
+        self.insert(Period { from, until, number });
+    }
+
+    pub(super) fn inherit(&mut self, other: &Self) {
+        for period in &other.0 {
+            self.insert(period.clone());
+        }
+    }
+
+    fn insert(&mut self, period: Period) {
+        if !self.0.contains(&period) {
+            self.0.push(period);
+        }
+        // Dropping the oldest would let many changes hide one. So all of the past then counts as another number's.
+        if self.0.len() > MAX_PERIODS {
+            let until = self.0.iter().map(|period| period.until).max().unwrap_or_default();
+            self.0 = vec![Period { from: None, until, number: None }];
+        }
+    }
+
+    /// Whether one of its periods ended in this time.
+    pub(super) fn changed_during(&self, time: &Range<Millis>) -> bool {
+        self.0.iter().any(|period| time.contains(&period.until))
+    }
+
+    /// Whether the codes went elsewhere than to the number with this digest at the time `at`.
+    pub(super) fn had_other_number(&self, at: Millis, number: Option<&str>) -> bool {
+        let covers = |period: &&Period| period.from.is_none_or(|from| from < at) && at <= period.until;
+        self.0.iter().filter(covers).any(|period| period.number.as_deref() != number)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_number_that_was_changed_back_is_the_earlier_one() {
+        let mut history = History::default();
+        history.add(None, 10, Some("own".into()));
+        history.add(Some(10), 20, Some("other".into()));
+        assert_eq!([5, 10, 11, 20, 21].map(|at| history.had_other_number(at, Some("own"))), [false, false, true, true, false]);
+    }
+
+    #[test]
+    fn many_changes_do_not_hide_the_first() {
+        let mut history = History::default();
+        history.add(None, 10, Some("own".into()));
+        for at in 10..100 {
+            history.add(Some(at), at + 1, Some("other".into()));
+        }
+        assert!(history.0.len() <= MAX_PERIODS && history.had_other_number(5, Some("other")));
+    }
+}

@@ -1,0 +1,79 @@
+//! Tells a number that it no longer stands for an owner.
+//!
+//! Each SMS costs the operator money, and one file can name any numbers. So a number is told once a day at most, and an estate
+//! has daily quotas. There are four, so that using one up does not silence the others: acts on the whole roll and on one flat
+//! count apart, and so do numbers that the staff entered lately, of which they can invent any amount.
+
+use std::collections::BTreeMap;
+
+use yepiao_assembly::message::set::Alert;
+use yepiao_election::time::DAY_MS;
+use yepiao_store::Millis;
+use yepiao_store::owners::code::{self, RateLimit};
+use zeroize::Zeroizing;
+
+use crate::owners::messages::{self, Coverage, NewMessage, Topic};
+use crate::owners::phone_changes::Cause;
+use crate::{Context, Result};
+
+const TOPIC: Topic = Topic::Alert(Alert::PhoneChanged);
+/// Each of an estate's quotas. The interval is negative, so that an instance whose clock is behind still sends.
+const QUOTA: RateLimit = RateLimit { max: 200, period: DAY_MS, min_interval: -DAY_MS };
+const ONCE_A_DAY: RateLimit = RateLimit { max: 1, period: DAY_MS, min_interval: 0 };
+/// For this long after it was entered, a number counts against the quotas of new numbers.
+const NEW_FOR_MS: Millis = 30 * DAY_MS;
+
+/// A number that no longer gets an owner's codes.
+pub(super) struct OldNumber {
+    pub(super) number: Zeroizing<String>,
+    /// When the staff entered it; `None` if it came with the first roll.
+    pub(super) since: Option<Millis>,
+}
+
+/// The size of each daily quota. 0 if the provider or the registered templates cannot carry the notice.
+pub const fn daily_quota(coverage: Coverage) -> i64 {
+    if coverage.includes(TOPIC) { QUOTA.max } else { 0 }
+}
+
+/// Queues the notices that the limits allow, and returns how many.
+pub(super) fn tell_old_numbers(
+    ctx: &mut Context<'_>,
+    community: &str,
+    cause: Cause<'_>,
+    old_numbers: &[OldNumber],
+) -> Result<usize> {
+    if !ctx.sms.includes(TOPIC) {
+        return Ok(0);
+    }
+    let new_since = ctx.now.saturating_sub(NEW_FOR_MS);
+    let mut is_new_by_number: BTreeMap<&str, bool> = BTreeMap::new();
+    for old in old_numbers {
+        *is_new_by_number.entry(old.number.as_str()).or_insert(true) &= old.since.is_some_and(|since| since > new_since);
+    }
+    let extent = if matches!(cause, Cause::WholeRoll(_)) { "roll" } else { "flat" };
+    let mut notices = Vec::new();
+    for (age, wants_new) in [("settled", false), ("new", true)] {
+        let quota_key = ctx.vault.keyed_digest("phone_change_quota", &[community, extent, age]);
+        for (&number, _) in is_new_by_number.iter().filter(|(_, is_new)| **is_new == wants_new) {
+            let key = ctx.vault.keyed_digest("phone_change_notice", &[community, number]);
+            // Only look first: a number that the quota leaves out must still get a later notice.
+            let last_notice = code::find_phone_counter(ctx.conn, &key)?;
+            if last_notice.is_some_and(|counter| counter.last_at > ctx.now.saturating_sub(ONCE_A_DAY.period)) {
+                continue;
+            }
+            if code::consume_rate_limit(ctx.conn, &quota_key, ctx.now, QUOTA)?.is_some() {
+                break;
+            }
+            code::consume_rate_limit(ctx.conn, &key, ctx.now, ONCE_A_DAY)?;
+            notices.push(NewMessage {
+                kind: TOPIC,
+                phone: Some(number),
+                values: &[],
+                recipient: None,
+                not_before: 0,
+                expires_at: None,
+            });
+        }
+    }
+    Ok(messages::queue_all(ctx, community, &notices)?.len())
+}

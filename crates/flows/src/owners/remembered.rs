@@ -1,0 +1,145 @@
+//! The owners whom a browser remembers. There is no table of sessions: a cookie holds a signed entry for each, and every use
+//! compares it with the newest roll. An entry opens nothing by itself; it is exchanged for a pass.
+
+use std::cmp::Reverse;
+
+use serde::{Deserialize, Serialize};
+use yepiao_election::time::DAY_MS;
+use yepiao_store::Millis;
+use yepiao_store::accounts::community;
+use yepiao_store::owners::roll_contact;
+use zeroize::Zeroizing;
+
+use crate::owners::pass::{self, Claims, IssuedPass, Owner};
+use crate::owners::phone_changes;
+use crate::{Context, Result};
+
+/// How long a browser remembers an owner after the code. Using the cookie does not prolong that.
+const REMEMBERED_FOR_MS: Millis = 180 * DAY_MS;
+/// A family. The owner who was added first makes room for a fifth.
+const MAX_OWNERS: usize = 4;
+/// Browsers drop a cookie whose name and value exceed 4,096 bytes (RFC 6265, 6.1).
+const MAX_COOKIE_LEN: usize = 4000;
+/// Stands between the entries of a cookie. It occurs in no pass.
+pub const SEPARATOR: &str = "~";
+
+/// One owner in the cookie.
+#[derive(Serialize, Deserialize)]
+struct SignIn {
+    claims: Claims,
+    at: Millis,
+}
+
+/// Why a remembered owner has to enter a code again.
+pub enum End {
+    /// The staff changed the number at this time, even if they changed it back.
+    NumberChanged(Millis),
+    /// The newest roll no longer has this owner for the flat.
+    RollChanged,
+    SignedOut,
+}
+
+/// The owners in a cookie, the one who was added last first.
+#[derive(Default)]
+pub struct Resumed {
+    pub passes: Vec<IssuedPass>,
+    pub ended: Vec<(Owner, End)>,
+}
+
+/// The cookie that a browser is to keep. It has expired if nobody is left in it.
+#[derive(Default)]
+pub struct NewCookie {
+    /// Tells apart several cookies of one kind.
+    pub name_end: String,
+    pub value: Zeroizing<String>,
+    pub until: Millis,
+}
+
+fn cookie_scope(community: &str) -> String {
+    format!("cookie|{community}")
+}
+
+/// Names an owner of a flat to their own browser. It is no secret, and is stored nowhere.
+pub fn derive_id(ctx: &Context<'_>, community: &str, owner: &Owner) -> String {
+    ctx.vault.keyed_digest("remembered_owner", &[community, &owner.code_subject()]).chars().take(16).collect()
+}
+
+/// Skips what is forged, too old or of another estate.
+fn read_cookie(ctx: &Context<'_>, community: &str, cookie: &str) -> Vec<SignIn> {
+    let scope = cookie_scope(community);
+    cookie.split(SEPARATOR).take(MAX_OWNERS).filter_map(|entry| pass::read_pass(ctx, &scope, entry).ok()).collect()
+}
+
+fn write_cookie(ctx: &Context<'_>, community: &str, mut sign_ins: Vec<SignIn>) -> Result<NewCookie> {
+    sign_ins.sort_by_key(|sign_in| Reverse(sign_in.at));
+    let mut cookie = NewCookie::default();
+    for sign_in in sign_ins.iter().take(MAX_OWNERS) {
+        let until = sign_in.at.saturating_add(REMEMBERED_FOR_MS);
+        let entry = pass::write_pass(ctx, &cookie_scope(community), sign_in, until)?;
+        if cookie.value.len().saturating_add(entry.len()) >= MAX_COOKIE_LEN {
+            break;
+        }
+        if !cookie.value.is_empty() {
+            cookie.value.push_str(SEPARATOR);
+        }
+        cookie.value.push_str(&entry);
+        cookie.until = cookie.until.max(until);
+    }
+    Ok(cookie)
+}
+
+fn find_end(ctx: &mut Context<'_>, community: &str, SignIn { claims, at }: &SignIn) -> Result<Option<End>> {
+    if !claims.owner.is_on_roll(ctx, community)? {
+        return Ok(Some(End::RollChanged));
+    }
+    if claims.has_same_number(ctx, community)? {
+        return Ok(None);
+    }
+    let own_change = phone_changes::find_last_change(ctx, community, &claims.owner.holder)?;
+    let change = own_change.max(phone_changes::find_last_change(ctx, community, claims.owner.phone_holder())?);
+    Ok(Some(change.filter(|change| change >= at).map_or(End::SignedOut, End::NumberChanged)))
+}
+
+/// Adds the owner who has just entered a code to a cookie, and drops the sign-ins that have ended. A former owner is not added.
+pub fn remember(ctx: &mut Context<'_>, community: &str, cookie: &str, issued: &IssuedPass) -> Result<NewCookie> {
+    let mut sign_ins = read_cookie(ctx, community, cookie);
+    sign_ins.retain(|earlier| earlier.claims.owner.code_subject() != issued.owner().code_subject());
+    sign_ins.insert(0, SignIn { claims: issued.claims.clone(), at: ctx.now });
+    let mut lasting = Vec::new();
+    for sign_in in sign_ins {
+        if find_end(ctx, community, &sign_in)?.is_none() {
+            lasting.push(sign_in);
+        }
+    }
+    write_cookie(ctx, community, lasting)
+}
+
+/// Exchanges a cookie for passes. Writes nothing, so nobody can tell later when an owner has looked.
+pub fn resume(ctx: &mut Context<'_>, community: &str, cookie: &str) -> Result<Resumed> {
+    pass::check_estate(ctx, community)?;
+    let mut resumed = Resumed::default();
+    for sign_in in read_cookie(ctx, community, cookie) {
+        match find_end(ctx, community, &sign_in)? {
+            None => resumed.passes.push(sign_in.claims.into_pass(ctx, &pass::remembered_scope(community))?),
+            Some(end) => resumed.ended.push((sign_in.claims.owner, end)),
+        }
+    }
+    Ok(resumed)
+}
+
+/// Takes the owner with this id out of a cookie; without an id, everybody.
+pub fn forget(ctx: &mut Context<'_>, community: &str, cookie: &str, id: Option<&str>) -> Result<NewCookie> {
+    pass::check_estate(ctx, community)?;
+    let mut sign_ins = read_cookie(ctx, community, cookie);
+    sign_ins.retain(|sign_in| id.is_some_and(|id| derive_id(ctx, community, &sign_in.claims.owner) != id));
+    write_cookie(ctx, community, sign_ins)
+}
+
+/// Ends every pass and cookie for which a code went to this owner's number on the roll. It takes a code's pass, so that whoever
+/// finds a remembered phone cannot lock the owner out.
+pub fn sign_out_everywhere(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<()> {
+    let owner = pass::authenticate(ctx, community, pass)?;
+    // A change of the roll writes the contact anew, with the count that it has read.
+    community::lock(ctx.conn, community)?;
+    Ok(roll_contact::increment_number_version(ctx.conn, community, owner.phone_holder())?)
+}

@@ -1,0 +1,143 @@
+//! Phone numbers of right holders. A new roll file replaces numbers from older files, but keeps those that the holder provided
+//! and staff verified. Only [`crate::owners::phone_changes`] writes them.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use yepiao_assembly::message::phone::takes_sms;
+use yepiao_store::owners::roll_contact::{self, Contact};
+use zeroize::Zeroizing;
+
+use crate::base::fields;
+use crate::{Context, Fault, Refusal, Result, StorageLocation};
+
+/// Column in which phone numbers are sealed.
+const PHONES_COLUMN: &str = "roll_contacts.phones";
+/// Maximum number of right holders in one database query.
+pub(in crate::owners) const BATCH_SIZE: usize = 500;
+/// Maximum number of phone numbers of one right holder.
+const MAX_PHONES: usize = 8;
+
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum PhoneSource {
+    /// The right holder provided the number and staff verified it.
+    Person,
+    /// The number was imported from a roll file.
+    File,
+}
+
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+struct Phone {
+    number: Zeroizing<String>,
+    source: PhoneSource,
+}
+
+/// Numbers that an act gives to a right holder.
+pub enum GivenNumbers {
+    /// Those that a roll file lists.
+    Imported(Vec<String>),
+    /// One that the holder provided and staff verified. It becomes the preferred one.
+    Verified(Zeroizing<String>),
+    /// The same, in the place of the holder's mobile numbers. Landlines stay.
+    Replacing(Zeroizing<String>),
+    /// The staff remove the holder's mobile numbers, because they have changed hands. Landlines stay: no form could enter them again.
+    Removed,
+}
+
+impl GivenNumbers {
+    pub(crate) fn verified(phone: &str) -> Result<Self, Refusal> {
+        Ok(Self::Verified(Zeroizing::new(fields::phone(phone)?)))
+    }
+}
+
+/// The numbers that an act gives, by the right holder's lookup key.
+pub type GivenPhones = BTreeMap<String, GivenNumbers>;
+
+/// A right holder's numbers, sorted by preference.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub(in crate::owners) struct Phones(Vec<Phone>);
+
+impl Phones {
+    pub(in crate::owners) fn open(ctx: &Context<'_>, contact: &Contact) -> Result<Self, Fault> {
+        ctx.vault.open_json(StorageLocation(PHONES_COLUMN, &contact.id), &contact.phones).map(Self)
+    }
+
+    pub(in crate::owners) fn seal(&self, ctx: &mut Context<'_>, id: &str) -> Result<String> {
+        Ok(ctx.vault.seal_json(ctx.rng, StorageLocation(PHONES_COLUMN, id), &self.0)?)
+    }
+
+    pub(in crate::owners) const fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// The first number that can receive SMS.
+    pub(in crate::owners) fn sms_number(&self) -> Option<&str> {
+        self.0.iter().map(|phone| phone.number.as_str()).find(|number| takes_sms(number))
+    }
+
+    pub(in crate::owners) fn add(&mut self, given: &GivenNumbers) {
+        let Self(phones) = self;
+        match given {
+            GivenNumbers::Imported(numbers) => {
+                phones.retain(|phone| phone.source == PhoneSource::Person);
+                for number in numbers {
+                    if !phones.iter().any(|phone| *phone.number == *number) {
+                        phones.push(Phone { number: Zeroizing::new(number.clone()), source: PhoneSource::File });
+                    }
+                }
+            }
+            GivenNumbers::Verified(number) => {
+                phones.retain(|phone| phone.number != *number);
+                phones.insert(0, Phone { number: number.clone(), source: PhoneSource::Person });
+            }
+            GivenNumbers::Replacing(number) => {
+                phones.retain(|phone| is_landline(&phone.number));
+                phones.insert(0, Phone { number: number.clone(), source: PhoneSource::Person });
+            }
+            GivenNumbers::Removed => phones.retain(|phone| is_landline(&phone.number)),
+        }
+        phones.truncate(MAX_PHONES);
+    }
+}
+
+/// Mobile numbers are stored with a leading 1, or with 00 and the code of Hong Kong, Macao or Taiwan.
+fn is_landline(number: &str) -> bool {
+    !number.starts_with('1') && !number.starts_with("00")
+}
+
+/// Lists a right holder's phone numbers, verified ones before imported ones. If a number is shown to a person, the caller must
+/// record that in the audit log.
+pub(crate) fn list_phones(ctx: &mut Context<'_>, community: &str, holder: &str) -> Result<Vec<Zeroizing<String>>> {
+    let Some(contact) = roll_contact::find(ctx.conn, community, holder)? else { return Ok(Vec::new()) };
+    Ok(Phones::open(ctx, &contact)?.0.into_iter().map(|phone| phone.number).collect())
+}
+
+/// A right holder's preferred phone number for SMS. `None` if none of their numbers can receive SMS; an error if the numbers
+/// cannot be read.
+pub type SmsNumber = Result<Option<Zeroizing<String>>, Fault>;
+
+/// Returns the number to use for SMS to a right holder, if there is one.
+pub(crate) fn find_sms_number(ctx: &mut Context<'_>, community: &str, holder: &str) -> Result<Option<Zeroizing<String>>> {
+    Ok(list_phones(ctx, community, holder)?.into_iter().find(|number| takes_sms(number)))
+}
+
+/// Returns the SMS number of each of these right holders. Holders without any phone number are omitted.
+pub(crate) fn load_sms_numbers(
+    ctx: &mut Context<'_>,
+    community: &str,
+    holders: &[String],
+) -> Result<BTreeMap<String, SmsNumber>> {
+    let mut numbers = BTreeMap::new();
+    // Query in batches: databases limit the number of values in a query, and `holders` may cover a whole roll.
+    for batch in holders.chunks(BATCH_SIZE) {
+        for contact in roll_contact::list_by_holders(ctx.conn, community, batch)? {
+            let phones = Phones::open(ctx, &contact);
+            if !phones.as_ref().is_ok_and(Phones::is_empty) {
+                let pick_sms_number = |phones: Phones| phones.sms_number().map(|number| Zeroizing::new(number.to_owned()));
+                numbers.insert(contact.holder, phones.map(pick_sms_number));
+            }
+        }
+    }
+    Ok(numbers)
+}

@@ -1,0 +1,199 @@
+//! The sealed content of a unit, which is all of its data except the address.
+
+use serde::{Deserialize, Serialize};
+use yepiao_election::roll::{AreaBasis, Counting, DeveloperHolding, HolderRow, Identity, Roll, RollFault, UnitAddress, UnitUse};
+use yepiao_store::owners::roll_unit::{self, UnitRow};
+
+use crate::base::vault::{StorageLocation, Vault};
+use crate::{Context, Result};
+
+const CONTENT_COLUMN: &str = "roll_units.content";
+
+/// Number of rows per query. A large roll has thousands, and a sealed row needs twice the memory of its content.
+const BATCH_SIZE: i64 = 500;
+
+/// All data of a unit except its address.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UnitContent {
+    /// What the unit is used for (用途).
+    #[serde(rename = "use")]
+    pub purpose: UnitUse,
+    /// Area in 0.01 m².
+    pub area: u64,
+    /// The source of the area figure (面积依据).
+    pub area_basis: AreaBasis,
+    /// Set if the developer holds the unit (建设单位持有).
+    pub developer: Option<DeveloperHolding>,
+    /// The owners' voting representative (表决代表).
+    pub representative: Option<String>,
+    /// The right holders, sorted before sealing.
+    pub owners: Vec<Owner>,
+}
+
+/// A right holder (权利人) of a unit.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Owner {
+    /// Full name (姓名).
+    pub name: String,
+    /// The kind of ID number and its keyed digest. The number itself is not stored.
+    identity: Option<Identity>,
+    /// The last four characters of the ID number, for comparison with an identity document.
+    last_four: Option<String>,
+    /// The owner's share (份额), as originally written.
+    pub share: Option<String>,
+    /// The number of the ownership certificate (权证号).
+    pub certificate: String,
+    /// The owner's guardian (监护人).
+    pub guardian: Option<String>,
+}
+
+impl Owner {
+    /// Creates a right holder and hashes the ID number. Holders without an ID number are never merged into one person.
+    pub fn new(vault: &Vault, community: &str, name: String, number: Option<&Identity>) -> Self {
+        let kind_and_digest = number.map(|identity| (identity.kind, vault.digest_id_number(community, &identity.number)));
+        let (identity, last_four) = match kind_and_digest {
+            Some((kind, hashed)) => (Some(Identity { kind, number: hashed.digest }), Some(hashed.last_four)),
+            None => (None, None),
+        };
+        Self { name, identity, last_four, share: None, certificate: String::new(), guardian: None }
+    }
+
+    /// Copies share, certificate and guardian from another entry for the same person.
+    pub(super) fn with_documents_from(self, other: &Self) -> Self {
+        let Self { share, certificate, guardian, .. } = other.clone();
+        Self { share, certificate, guardian, ..self }
+    }
+
+    /// Returns the lookup key that identifies this right holder in a community. It is the digest of the ID number. If the holder
+    /// has no ID number, it is the digest of the unit's address and the holder's name.
+    pub fn key(&self, vault: &Vault, community: &str, unit: &UnitAddress) -> String {
+        match &self.identity {
+            Some(identity) => identity.number.clone(),
+            None => vault.holder_key_by_name(community, [&unit.building, &unit.stair, &unit.room], &self.name),
+        }
+    }
+
+    /// Kind and digest of the ID number.
+    pub const fn identity(&self) -> Option<&Identity> {
+        self.identity.as_ref()
+    }
+
+    /// The ID number's last four characters.
+    pub fn last_four(&self) -> Option<&str> {
+        self.last_four.as_deref()
+    }
+}
+
+/// A unit in a version of the roll.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Unit {
+    pub address: UnitAddress,
+    pub content: UnitContent,
+}
+
+impl Unit {
+    /// Groups an import's rows into units and hashes the ID numbers. A unit's data come from its first row, so the rows must have
+    /// passed [`yepiao_election::roll::Roll::build`], which checks that they agree.
+    pub(super) fn from_rows(vault: &Vault, community: &str, rows: impl Iterator<Item = HolderRow>) -> Vec<Self> {
+        let mut units: std::collections::BTreeMap<String, Self> = std::collections::BTreeMap::new();
+        for row in rows {
+            let mut owner = Owner::new(vault, community, row.name, row.identity.as_ref());
+            owner.share = row.share;
+            owner.certificate = row.certificate;
+            owner.guardian = row.guardian;
+            let unit = units.entry(row.address.sort_key()).or_insert_with(|| Self {
+                address: row.address,
+                content: UnitContent {
+                    purpose: row.purpose,
+                    area: row.area,
+                    area_basis: row.area_basis,
+                    developer: row.developer,
+                    representative: row.representative,
+                    owners: Vec::with_capacity(1),
+                },
+            });
+            unit.content.owners.push(owner);
+        }
+        let mut units: Vec<Self> = units.into_values().collect();
+        for unit in &mut units {
+            unit.content.owners.sort();
+        }
+        units
+    }
+
+    /// Returns one row for each of the unit's right holders. The roll is built from these rows.
+    pub(super) fn rows(&self) -> impl Iterator<Item = HolderRow> + '_ {
+        let Self { address, content } = self;
+        content.owners.iter().map(|owner| HolderRow {
+            address: address.clone(),
+            purpose: content.purpose,
+            area: content.area,
+            area_basis: content.area_basis,
+            certificate: owner.certificate.clone(),
+            name: owner.name.clone(),
+            identity: owner.identity.clone(),
+            share: owner.share.clone(),
+            developer: content.developer,
+            representative: content.representative.clone(),
+            guardian: owner.guardian.clone(),
+        })
+    }
+
+    /// Builds the roll from these units. The temporary rows need as much memory as the units and are freed on return.
+    pub(super) fn build_roll(units: &[Self], counting: Counting) -> Result<Roll, Vec<RollFault>> {
+        let rows: Vec<HolderRow> = units.iter().flat_map(Self::rows).collect();
+        Roll::build(&rows, counting)
+    }
+
+    /// Returns all units of a version in sort order, each with the id of its database row.
+    pub(super) fn list_by_version(ctx: &mut Context<'_>, community: &str, number: i64) -> Result<Vec<(String, Self)>> {
+        let mut units = Vec::new();
+        Self::for_each_in_version(ctx, community, number, |id, unit| units.push((id, unit)))?;
+        Ok(units)
+    }
+
+    /// Like [`Self::list_by_version`], but passes the units to `f` one at a time.
+    pub(super) fn for_each_in_version(
+        ctx: &mut Context<'_>,
+        community: &str,
+        number: i64,
+        mut f: impl FnMut(String, Self),
+    ) -> Result<()> {
+        let mut after = String::new();
+        loop {
+            let rows = roll_unit::page_by_version(ctx.conn, community, number, &after, BATCH_SIZE)?;
+            let Some(last) = rows.last() else { return Ok(()) };
+            after.clone_from(&last.place);
+            for row in rows {
+                let unit = Self::open(ctx.vault, &row)?;
+                f(row.id, unit);
+            }
+        }
+    }
+
+    pub(super) fn open(vault: &Vault, row: &UnitRow) -> Result<Self> {
+        let mut content: UnitContent = vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
+        content.owners.shrink_to_fit();
+        let UnitRow { building, stair, room, .. } = row;
+        Ok(Self { address: UnitAddress { building: building.clone(), stair: stair.clone(), room: room.clone() }, content })
+    }
+
+    /// Encrypts the unit as a new row, valid from version `since`.
+    pub(super) fn seal(self, ctx: &mut Context<'_>, community: &str, since: i64) -> Result<UnitRow> {
+        let id = ctx.new_id();
+        let content = ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &id), &self.content)?;
+        let sort_key = self.address.sort_key();
+        let UnitAddress { building, stair, room } = self.address;
+        Ok(UnitRow {
+            id,
+            community_id: community.to_owned(),
+            place: sort_key,
+            building,
+            stair,
+            room,
+            since,
+            until: None,
+            content,
+        })
+    }
+}

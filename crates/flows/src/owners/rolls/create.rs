@@ -1,0 +1,357 @@
+//! Creates a new version of a roll from units. Unchanged units are not stored again.
+//!
+//! A first roll can have tens of thousands of units. Writing them takes seconds and blocks all other writers on SQLite. So
+//! [`prepare_version`] only reads and computes, and [`PreparedVersion::write`] writes the rows in batches. Until
+//! [`PreparedVersion::publish`], the version is hidden and no other version can be created.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use rand_core::Rng as _;
+use serde::{Deserialize, Serialize};
+use yepiao_election::roll::{Counting, Roll, SALT_BYTES, UnitAddress, UnitUse};
+use yepiao_election::weight::Weight;
+use yepiao_store::owners::roll::RollOrigin;
+use yepiao_store::owners::{roll, roll_lookup, roll_unit};
+use yepiao_store::{Millis, StoreError};
+use zeroize::Zeroizing;
+
+use crate::base::column;
+use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
+use crate::owners::rolls::contact::GivenPhones;
+use crate::owners::rolls::content::Unit;
+use crate::owners::rolls::succession::Successions;
+use crate::owners::rolls::version::{REASON_COLUMN, SALT_COLUMN, Version};
+use crate::{
+    CommunityAccess, Context, Error, Explanation, InvalidField, Refusal, Result, ResultExt as _, StorageLocation, reactions,
+};
+
+/// Number of units sealed and written per batch. A new roll has thousands, and sealing doubles the memory that each needs.
+const SEAL_BATCH_SIZE: usize = 500;
+/// Number of rows written per transaction. Larger transactions would block other writers.
+pub(super) const ROWS_PER_BATCH: usize = 2000;
+/// After this many milliseconds without a write, an unfinished version counts as abandoned by a stopped service.
+const ABANDON_AFTER_MS: Millis = 15_000;
+
+pub(super) struct NewVersion<'n> {
+    pub(super) id: String,
+    /// The newest version, locked by [`lock_latest`](super::version::lock_latest_version).
+    pub(super) previous: Option<Version>,
+    pub(super) origin: RollOrigin,
+    /// The reason for an amendment.
+    pub(super) reason: Option<&'n str>,
+    pub(super) counting: Counting,
+    /// All units, with sorted owners and hashed ID numbers.
+    pub(super) units: Vec<Unit>,
+    /// The phone numbers that were typed or imported.
+    pub(super) phones: GivenPhones,
+    /// How many units of the previous version may be missing from `units`.
+    pub(super) removal_limit: RemovalLimit,
+}
+
+/// How many units a new version may remove. Without a limit, importing one building would remove all other buildings.
+#[derive(Clone, Copy)]
+pub(super) enum RemovalLimit {
+    /// At most ten units may be removed, and never more than half of the roll.
+    Default,
+    /// At most this many units may be removed. The caller has confirmed the number.
+    AtMost(usize),
+    /// No limit, because the caller selected the units individually or selected a whole version.
+    Any,
+}
+
+impl RemovalLimit {
+    fn allows(self, removed: usize, units: usize) -> bool {
+        match self {
+            Self::Default => removed <= units.div_euclid(2).min(10),
+            Self::AtMost(max) => removed <= max,
+            Self::Any => true,
+        }
+    }
+}
+
+/// The totals of a version, as shown in the list of versions.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct VersionTotals {
+    /// Number of residential units (住宅).
+    pub residential: u64,
+    /// Number of shops (商铺).
+    pub shops: u64,
+    /// Number of parking spaces (车位).
+    pub parking: u64,
+    /// Number of storage rooms (储藏).
+    pub storage: u64,
+    /// Total people and area, including parking spaces.
+    pub with_parking: Weight,
+    /// Total people and area, excluding parking spaces.
+    pub without_parking: Weight,
+}
+
+impl VersionTotals {
+    pub(super) fn from_roll(roll: &Roll) -> Self {
+        let count = |purpose| {
+            let units = roll.units().iter().filter(|unit| unit.purpose == purpose).count();
+            u64::try_from(units).unwrap_or(u64::MAX)
+        };
+        let totals = roll.totals();
+        Self {
+            residential: count(UnitUse::Residential),
+            shops: count(UnitUse::Shop),
+            parking: count(UnitUse::Parking),
+            storage: count(UnitUse::Storage),
+            with_parking: totals.with_parking,
+            without_parking: totals.without_parking,
+        }
+    }
+}
+
+/// The result of creating a version.
+pub enum SavedVersion {
+    /// A new version was stored.
+    Created(Version),
+    /// Nothing was stored, because the newest version has the same content.
+    Unchanged(Version),
+}
+
+impl SavedVersion {
+    /// The version that is the newest after saving.
+    pub const fn version(&self) -> &Version {
+        match self {
+            Self::Created(version) | Self::Unchanged(version) => version,
+        }
+    }
+}
+
+/// A version that is computed, but not written yet.
+pub(super) struct PreparedVersion {
+    row: Version,
+    /// Ids of the previous version's rows that this version removes or replaces.
+    ended_row_ids: Vec<String>,
+    /// Units that are new or changed.
+    added_units: Vec<Unit>,
+}
+
+/// The result of computing the next version.
+pub(super) enum NextVersion {
+    /// A version that differs from the newest one.
+    New(PreparedVersion),
+    /// The content is the same as in the newest version, which this variant contains.
+    Unchanged(Version),
+}
+
+/// Maximum number of addresses listed in a refusal.
+const MAX_LISTED_UNITS: usize = 100;
+
+/// The error for an import that would remove these units. It lists their addresses.
+fn missing_units_error<'u>(units: impl ExactSizeIterator<Item = &'u UnitAddress>) -> Error {
+    let count = units.len();
+    let to_field_error = |unit: &UnitAddress| {
+        let messages = [format!("{unit}：文件里没有"), format!("{unit}: not in the file")];
+        InvalidField { pointer: "/most_removed".into(), code: "unit_vanishes", messages }
+    };
+    let messages = [
+        format!(
+            "名册上有 {count} 套房屋在这份文件里没有，收进去以后这些业主就没有表决权了。文件只管一部分房屋的，选择保留其余房屋；确实要去掉的，请确认数目（most_removed: {count}）"
+        ),
+        format!(
+            "The file lacks {count} units of the roll, whose owners would have no vote. If it is about a part of the estate, keep the others; if they are to go, confirm their number (most_removed: {count})"
+        ),
+    ];
+    let fields = units.take(MAX_LISTED_UNITS).map(to_field_error).collect();
+    Error::Explained(Refusal::UnitsVanish, Box::new(Explanation { messages, latest: None, fields }))
+}
+
+/// Creates and stores the version that follows `new.previous`, with the phone numbers that change by it.
+pub(super) fn create_version(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    new: NewVersion<'_>,
+    cause: Cause<'_>,
+) -> Result<SavedVersion> {
+    let (next, phones) = prepare_version(ctx, access, new)?;
+    phone_changes::save(ctx, access, cause, &phones)?;
+    match next {
+        NextVersion::New(prepared) => Ok(SavedVersion::Created(prepared.write_all(ctx)?)),
+        NextVersion::Unchanged(version) => Ok(SavedVersion::Unchanged(version)),
+    }
+}
+
+/// How a list of units differs from a version.
+pub(super) struct Difference {
+    old_unit_count: usize,
+    /// Ids of the rows that are removed or replaced.
+    ended_row_ids: Vec<String>,
+    removed: Vec<UnitAddress>,
+    /// Units that are new or changed.
+    added_units: Vec<Unit>,
+    pub(super) phones: Vec<PhoneUpdate>,
+}
+
+pub(super) fn compare_units(
+    ctx: &mut Context<'_>,
+    community: &str,
+    previous: Option<&Version>,
+    units: Vec<Unit>,
+    phones: GivenPhones,
+) -> Result<Difference> {
+    let old_units = match previous {
+        Some(previous) => Unit::list_by_version(ctx, community, previous.number)?,
+        None => Vec::new(),
+    };
+    let mut successions = Successions::new(ctx.vault, community, old_units.iter().map(|(_, unit)| unit));
+    let mut old_units: BTreeMap<String, (String, Unit)> =
+        old_units.into_iter().map(|(id, unit)| (unit.address.sort_key(), (id, unit))).collect();
+    let old_unit_count = old_units.len();
+    let (mut ended_row_ids, mut added_units, mut new_keys) = (Vec::new(), Vec::new(), Vec::new());
+    for unit in units {
+        let key = unit.address.sort_key();
+        match old_units.remove(&key) {
+            Some((_, old_unit)) if old_unit == unit => continue,
+            Some((id, old_unit)) => {
+                successions.compare(&old_unit, &unit);
+                ended_row_ids.push(id);
+            }
+            None if previous.is_some() => new_keys.push(key),
+            None => {}
+        }
+        added_units.push(unit);
+    }
+    // A flat that comes back is compared with what it was, so that leaving it out first hides nothing.
+    let ended_rows = roll_unit::list_ended(ctx.conn, community, previous.map_or(0, |previous| previous.number), &new_keys)?;
+    let last_rows: BTreeMap<&str, _> = ended_rows.iter().map(|row| (row.place.as_str(), row)).collect();
+    for unit in &added_units {
+        if let Some(row) = last_rows.get(unit.address.sort_key().as_str()) {
+            successions.compare(&Unit::open(ctx.vault, row)?, unit);
+        }
+    }
+    let mut removed = Vec::new();
+    for (id, unit) in old_units.into_values() {
+        ended_row_ids.push(id);
+        removed.push(unit.address);
+    }
+    Ok(Difference { old_unit_count, ended_row_ids, removed, added_units, phones: successions.into_updates(phones) })
+}
+
+/// Computes the version after `new.previous`, and what it does to phone numbers. Writes nothing.
+pub(super) fn prepare_version(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    new: NewVersion<'_>,
+) -> Result<(NextVersion, Vec<PhoneUpdate>)> {
+    let roll = Unit::build_roll(&new.units, new.counting).map_err(|_| Refusal::RollContradicts)?;
+    let previous = new.previous;
+    let number = previous.as_ref().map_or(1, |previous| previous.number.saturating_add(1));
+    let Difference { old_unit_count, ended_row_ids, removed, added_units, phones } =
+        compare_units(ctx, access.community(), previous.as_ref(), new.units, new.phones)?;
+    if !new.removal_limit.allows(removed.len(), old_unit_count) {
+        return Err(missing_units_error(removed.iter()));
+    }
+    if let Some(previous) = previous.filter(|previous| previous.parking_as_area == new.counting.parking_as_area)
+        && ended_row_ids.is_empty()
+        && added_units.is_empty()
+    {
+        return Ok((NextVersion::Unchanged(previous), phones));
+    }
+    let row = build_row(ctx, access, (new.id, number, new.origin, new.reason), &roll, new.counting)?;
+    Ok((NextVersion::New(PreparedVersion { row, ended_row_ids, added_units }), phones))
+}
+
+impl PreparedVersion {
+    pub(super) const fn row(&self) -> &Version {
+        &self.row
+    }
+
+    /// Number of rows to write.
+    pub(super) fn row_count(&self) -> usize {
+        self.ended_row_ids.len().saturating_add(self.added_units.len())
+    }
+
+    /// Begins to write the version. The caller must have locked the community's roll.
+    pub(super) fn begin(&self, ctx: &mut Context<'_>) -> Result<()> {
+        roll::add(ctx.conn, &Version { made_at: ctx.now, ..self.row.clone() })?;
+        super::lookup::mark_indexed(ctx, &self.row.id)
+    }
+
+    /// Writes the rows in this range. Old rows are ended before new ones are added, as an address has only one current row.
+    pub(super) fn write(&self, ctx: &mut Context<'_>, rows: Range<usize>) -> Result<()> {
+        let (community, number, ended_count) = (&self.row.community_id, self.row.number, self.ended_row_ids.len());
+        let ended_ids = self.ended_row_ids.get(rows.start.min(ended_count)..rows.end.min(ended_count)).unwrap_or_default();
+        roll_unit::set_end_version(ctx.conn, ended_ids, number)?;
+        let added_range =
+            rows.start.saturating_sub(ended_count)..rows.end.saturating_sub(ended_count).min(self.added_units.len());
+        for units in self.added_units.get(added_range).unwrap_or_default().chunks(SEAL_BATCH_SIZE) {
+            let sealed = units.iter().map(|unit| unit.clone().seal(ctx, community, number)).collect::<Result<Vec<_>, _>>()?;
+            roll_unit::add(ctx.conn, community, &sealed)?;
+            let lookups: Vec<_> = units.iter().zip(&sealed).flat_map(|(unit, row)| unit.list_lookups(ctx.vault, row)).collect();
+            roll_lookup::add(ctx.conn, &lookups)?;
+        }
+        Ok(())
+    }
+
+    /// Makes the version visible after all its rows are written, and returns it. A member of the committee may lose the seat by it.
+    pub(super) fn publish(&self, ctx: &mut Context<'_>) -> Result<Version> {
+        let made_at = ctx.now;
+        if !roll::record_heartbeat(ctx.conn, &self.row.id, made_at)? || !roll::publish(ctx.conn, &self.row.id)? {
+            return Err(StoreError::Busy.into());
+        }
+        roll_unit::keep_buildings(ctx.conn, &self.row.community_id, self.row.number)?;
+        reactions::after_roll_changed(ctx, &self.row.community_id, &self.row.made_by)?;
+        Ok(Version { made_at, complete: true, ..self.row.clone() })
+    }
+
+    /// Writes the whole version without splitting it into batches.
+    pub(super) fn write_all(&self, ctx: &mut Context<'_>) -> Result<Version> {
+        self.begin(ctx)?;
+        self.write(ctx, 0..self.row_count())?;
+        self.publish(ctx)
+    }
+}
+
+/// Finds a version that was left partly written, if there is one.
+pub fn find_abandoned_version(ctx: &mut Context<'_>) -> Result<Option<Version>> {
+    Ok(roll::find_abandoned_version(ctx.conn, ctx.now.saturating_sub(ABANDON_AFTER_MS))?)
+}
+
+/// Deletes one batch of an abandoned version's rows. Deletes the version itself when no rows are left.
+pub fn roll_back_batch(ctx: &mut Context<'_>, version: &Version) -> Result<()> {
+    let limit = i64::try_from(ROWS_PER_BATCH).unwrap_or(i64::MAX);
+    if !roll_unit::roll_back_version(ctx.conn, &version.community_id, version.number, limit)? {
+        roll::remove(ctx.conn, &version.id)?;
+    }
+    Ok(())
+}
+
+/// The row of a new version, with its digests.
+fn build_row(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    (id, number, origin, reason): (String, i64, RollOrigin, Option<&str>),
+    roll: &Roll,
+    counting: Counting,
+) -> Result<Version> {
+    let mut salt = Zeroizing::new([0; SALT_BYTES]);
+    ctx.rng.fill_bytes(salt.as_mut_slice());
+    let digest = roll.digest(&salt).or_corrupt("rolls.digest")?.to_string();
+    let masked_digest = roll.masked().digest().or_corrupt("rolls.masked_digest")?.to_string();
+    let salt = ctx.vault.seal(ctx.rng, StorageLocation(SALT_COLUMN, &id), salt.as_slice())?;
+    let reason = match reason {
+        Some(reason) => Some(ctx.vault.seal(ctx.rng, StorageLocation(REASON_COLUMN, &id), reason.as_bytes())?),
+        None => None,
+    };
+    let made_at: Millis = ctx.now;
+    Ok(Version {
+        id,
+        community_id: access.community().to_owned(),
+        number,
+        origin,
+        reason,
+        parking_as_area: counting.parking_as_area,
+        totals: column::to_json("rolls.totals", &VersionTotals::from_roll(roll))?,
+        salt,
+        digest,
+        masked_digest,
+        made_by: access.caller().account.clone(),
+        made_at,
+        complete: false,
+    })
+}

@@ -1,0 +1,69 @@
+//! What an import would change in the roll.
+
+use std::collections::BTreeSet;
+
+use yepiao_assembly::roll_import::Preview;
+use yepiao_election::roll::{Change, Counting};
+
+use crate::owners::rolls::complete::{add_other_units, collect_phones};
+use crate::owners::rolls::content::Unit;
+use crate::owners::rolls::effects::{self, Effects};
+use crate::owners::rolls::version::{Version, latest, load_roll};
+use crate::{CommunityAccess, Context, Error, Refusal, Result};
+
+/// The differences between the newest version of the roll and an import's accepted rows.
+pub struct ImportChanges {
+    /// The newest version; `None` if there is none.
+    pub base: Option<Version>,
+    /// Number of units in the newest version.
+    pub units_before: usize,
+    /// The changes, ordered by building, stair and room. A unit with an undecided row does not count as removed.
+    pub changes: Vec<Change>,
+}
+
+/// Compares an import with the newest version of the roll.
+pub fn compare_with_latest(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    preview: &Preview,
+    counting: Counting,
+) -> Result<ImportChanges> {
+    let community = access.community();
+    let Some(base) = latest(ctx, community)? else {
+        return Ok(ImportChanges { base: None, units_before: 0, changes: Vec::new() });
+    };
+    // Hash the import's ID numbers, so that they can be compared with the keyed digests in the stored roll.
+    let units = Unit::from_rows(ctx.vault, community, preview.taken.iter().map(|holder| holder.row.clone()));
+    let new = Unit::build_roll(&units, counting).map_err(|_| Refusal::RollContradicts)?;
+    let old = load_roll(ctx, community, &base.id)?.1;
+    let waiting_units = list_waiting_units(preview);
+    let mut changes = new.changes_since(&old);
+    changes.retain(|change| change.after.is_some() || !waiting_units.contains(&change.address.sort_key()));
+    Ok(ImportChanges { base: Some(base), units_before: old.units().len(), changes })
+}
+
+/// The sort keys of the units that have an undecided row.
+fn list_waiting_units(preview: &Preview) -> BTreeSet<String> {
+    preview.rows.iter().map(|row| row.unit.sort_key()).collect()
+}
+
+/// What an import's accepted rows would do to the owners on the version `base`. A unit with an undecided row stays as it is.
+/// `None` if the rows contradict the units that are kept.
+pub fn predict_import(
+    ctx: &mut Context<'_>,
+    base: &Version,
+    (preview, counting): (&Preview, Counting),
+    keep_other_units: bool,
+) -> Result<Option<Effects>> {
+    let community = base.community_id.as_str();
+    let mut units = Unit::from_rows(ctx.vault, community, preview.taken.iter().map(|holder| holder.row.clone()));
+    let waiting_units = list_waiting_units(preview);
+    if keep_other_units || !waiting_units.is_empty() {
+        add_other_units(ctx, base, &mut units, |key| keep_other_units || waiting_units.contains(key))?;
+    }
+    let phones = collect_phones(ctx, community, &preview.taken);
+    match effects::predict(ctx, base, counting, units, phones) {
+        Err(Error::Refused(Refusal::RollContradicts)) => Ok(None),
+        predicted => predicted.map(Some),
+    }
+}

@@ -1,0 +1,88 @@
+//! Finds who takes whose place in a flat between two versions of the roll. The flat's codes then go to another right holder's
+//! number, although no stored number may have changed.
+
+use std::collections::{BTreeMap, HashSet};
+
+use yepiao_assembly::roll_import::typed;
+use yepiao_election::roll::UnitUse;
+
+use crate::base::vault::Vault;
+use crate::owners::phone_changes::{Arrival, PhoneUpdate};
+use crate::owners::rolls::contact::GivenPhones;
+use crate::owners::rolls::content::{Owner, Unit};
+
+/// Collects one update for each right holder whose number a new version can change.
+pub(super) struct Successions<'s> {
+    vault: &'s Vault,
+    community: &'s str,
+    /// The keys of the right holders on the previous version.
+    known: HashSet<String>,
+    updates: BTreeMap<String, PhoneUpdate>,
+}
+
+impl<'s> Successions<'s> {
+    pub(super) fn new<'u>(vault: &'s Vault, community: &'s str, old_units: impl Iterator<Item = &'u Unit>) -> Self {
+        let mut known = HashSet::new();
+        for unit in old_units {
+            known.extend(unit.content.owners.iter().map(|owner| owner.key(vault, community, &unit.address)));
+        }
+        Self { vault, community, known, updates: BTreeMap::new() }
+    }
+
+    /// The key and name of each right holder.
+    fn list_holders(&self, unit: &Unit) -> BTreeMap<String, String> {
+        let key_and_name = |owner: &Owner| (owner.key(self.vault, self.community, &unit.address), typed::name(&owner.name));
+        unit.content.owners.iter().map(key_and_name).collect()
+    }
+
+    fn update(&mut self, holder: &str) -> &mut PhoneUpdate {
+        self.updates
+            .entry(holder.to_owned())
+            .or_insert_with(|| PhoneUpdate { holder: holder.to_owned(), ..PhoneUpdate::default() })
+    }
+
+    fn add_arrival(&mut self, holder: &str, arrival: Arrival) {
+        let is_newcomer = !self.known.contains(holder);
+        let update = self.update(holder);
+        update.is_newcomer = is_newcomer;
+        update.arrivals.push(arrival);
+    }
+
+    /// Pairs those who left a flat with those who came: first by name, then in order.
+    pub(super) fn compare(&mut self, old: &Unit, new: &Unit) {
+        // Parking spaces and storage rooms often change hands among neighbours, and nobody answers for them alone.
+        let is_flat = |unit: &Unit| matches!(unit.content.purpose, UnitUse::Residential | UnitUse::Shop);
+        if !is_flat(old) && !is_flat(new) {
+            return;
+        }
+        // So if one becomes a flat, all its holders count as new. Otherwise calling a flat a parking space would hide a change.
+        let mut left = if is_flat(old) { self.list_holders(old) } else { BTreeMap::new() };
+        let mut came = self.list_holders(new);
+        came.retain(|key, _| left.remove(key).is_none());
+        let mut strangers = Vec::new();
+        for (key, name) in came {
+            match left.iter().find(|(_, old_name)| **old_name == name).map(|(old_key, _)| old_key.clone()) {
+                Some(old_key) => {
+                    left.remove(&old_key);
+                    self.add_arrival(&key, Arrival::Continues(old_key));
+                }
+                None => strangers.push(key),
+            }
+        }
+        let mut left = left.into_keys();
+        for key in strangers {
+            self.add_arrival(&key, left.next().map_or(Arrival::Joins, Arrival::Replaces));
+        }
+        for key in left {
+            self.update(&key).has_left = true;
+        }
+    }
+
+    /// Adds the numbers that were typed or imported.
+    pub(super) fn into_updates(mut self, phones: GivenPhones) -> Vec<PhoneUpdate> {
+        for (holder, given) in phones {
+            self.update(&holder).given = Some(given);
+        }
+        self.updates.into_values().collect()
+    }
+}

@@ -1,0 +1,324 @@
+//! Takes messages from the queue ([`super::messages`]) for the API layer to send, and records the results.
+//!
+//! Delivery is at least once. An attempt claims a message with `UPDATE … RETURNING`, so that only one instance gets it. An
+//! attempt that reports no result within [`LEASE_MS`] counts as failed. So a service that was killed between sending and
+//! recording sends the message again. The id stays the same, so the gateway can detect the duplicate.
+
+use yepiao_assembly::message::delivery::{Delivery, Event};
+use yepiao_assembly::message::quiet;
+use yepiao_assembly::message::text::Values;
+use yepiao_election::time::DAY_MS;
+use yepiao_store::accounts::community;
+use yepiao_store::owners::message::{self, Message, MessageStatus};
+use yepiao_store::owners::sms_result::{self, Leg, LegOutcome, SmsResult};
+use yepiao_store::{Connection, Millis, StoreError};
+use zeroize::Zeroizing;
+
+use crate::accounts::communities;
+use crate::base::token;
+use crate::owners::messages::{PARAMETERS_COLUMN, PHONE_COLUMN, Topic, log_failure, to_stored_state};
+use crate::owners::sms_holds::{self, HoldCause};
+use crate::owners::{message_spacing, sms_budget, sms_health, sms_reports};
+use crate::{Context, Error, Fault, Result, StorageLocation};
+
+/// Maximum duration of a send attempt, in milliseconds. It is longer than every gateway's timeout.
+pub(crate) const LEASE_MS: Millis = 60_000;
+/// How long the record of a sent code is kept, in milliseconds. A week lets staff investigate codes that did not arrive.
+const CODE_RETENTION_MS: Millis = 7 * DAY_MS;
+/// Maximum number of messages that one transaction puts back or recovers.
+const BATCH_SIZE: i64 = 50;
+
+/// A message that is reserved for one send attempt.
+pub struct OutgoingMessage {
+    /// The message's id. It stays the same in every attempt.
+    pub id: String,
+    attempt: String,
+    /// Whether it is a one-time code, which is sent before all other messages.
+    pub urgent: bool,
+    /// What the message is about. This selects the template.
+    pub kind: Topic,
+    pub phone: Zeroizing<String>,
+    /// The values to insert into the message's template.
+    pub values: Values,
+    /// When the latest attempt began that may have been accepted, although no answer came.
+    pub unsure_since: Option<Millis>,
+}
+
+/// What follows from a send attempt.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum SendOutcome {
+    /// The gateway accepted the message.
+    Accepted,
+    /// The gateway rejected the message permanently.
+    Refused,
+    /// Like `Refused`, for a reason that lies in the phone number.
+    NumberRefused,
+    /// The gateway is still processing an earlier attempt.
+    InProgress,
+    /// The attempt failed. A retry may succeed, but must wait at least `pause` milliseconds.
+    Unreachable { pause: Millis },
+    /// Like `Unreachable`, but the message may have been accepted.
+    Unknown { pause: Millis },
+    /// A built-in provider accepted the message. `reference` is its id of the message, or `None` if it has no reports.
+    Submitted { template: &'static str, reference: Option<String>, sent_at: Millis },
+    /// The message has to wait for `pause` milliseconds. This does not count as an attempt.
+    Postponed { pause: Millis },
+    /// The message has to wait for the operator. This does not count as an attempt.
+    Held(HoldCause),
+}
+
+/// The result of a send attempt.
+pub struct SendResult {
+    pub outcome: SendOutcome,
+    /// The provider's error code, or what went wrong on the way. Empty if nothing did.
+    pub code: String,
+}
+
+impl From<SendOutcome> for SendResult {
+    fn from(outcome: SendOutcome) -> Self {
+        Self { outcome, code: String::new() }
+    }
+}
+
+/// How many more messages can be sent now.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Room {
+    pub total: usize,
+    /// How many of them may be other messages than codes.
+    pub notices: usize,
+}
+
+impl Room {
+    fn limit(self, is_urgent: bool) -> usize {
+        if is_urgent { self.total } else { self.total.min(self.notices) }
+    }
+}
+
+/// Whether a message is due for which there is room. This only reads, so that an idle queue causes no writes.
+pub fn has_due(conn: &mut Connection, now: Millis, room: Room) -> Result<bool, StoreError> {
+    let topics = sms_holds::sendable_topics(conn, now)?;
+    for is_urgent in [true, false] {
+        if room.limit(is_urgent) > 0 && !message::due_ids(conn, &topics, is_urgent, now, 1)?.is_empty() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Claims due messages, codes first. With `keeps_quiet`, notices that are due at night are put back until the morning: a
+/// provider's hold can end at any hour.
+pub fn claim_due(ctx: &mut Context<'_>, room: Room, keeps_quiet: bool) -> Result<Vec<OutgoingMessage>> {
+    let topics = sms_holds::sendable_topics(ctx.conn, ctx.now)?;
+    let mut claimed = Vec::new();
+    for is_urgent in [true, false] {
+        let wanted = Room { total: room.total.saturating_sub(claimed.len()), ..room }.limit(is_urgent);
+        if wanted == 0 {
+            continue;
+        }
+        let goal = claimed.len().saturating_add(wanted);
+        // Some may be put back, or go to another instance.
+        for id in message::due_ids(ctx.conn, &topics, is_urgent, ctx.now, i64::try_from(wanted)?.saturating_add(BATCH_SIZE))? {
+            claimed.extend(claim(ctx, &id, keeps_quiet)?);
+            if claimed.len() == goal {
+                break;
+            }
+        }
+    }
+    Ok(claimed)
+}
+
+/// Returns the message unless it has to wait. One that cannot be decrypted because its key is missing is retried later.
+fn claim(ctx: &mut Context<'_>, id: &str, keeps_quiet: bool) -> Result<Option<OutgoingMessage>> {
+    let attempt = token::generate(ctx.rng);
+    let Some(row) = message::claim(ctx.conn, id, ctx.now, &attempt)? else { return Ok(None) };
+    let pause = sms_budget::find_pause(ctx, &row)?;
+    if pause.is_some() || (keeps_quiet && !row.urgent) {
+        let next = postpone(ctx, &row, pause.unwrap_or(0))?;
+        if pause.is_some() || !next.is_due(ctx.now) {
+            transition(ctx, &row, next)?;
+            return Ok(None);
+        }
+    }
+    let next = match decrypt_message(ctx, &row, &attempt) {
+        Ok(message) => match message_spacing::take_turn(ctx, &message, row.unlisted)? {
+            None => return Ok(Some(message)),
+            Some(at) => Delivery::Waiting { failed: u32::try_from(row.failures)?, at },
+        },
+        Err(error) => {
+            tracing::error!(%error, id, "a message cannot be read");
+            retry(&row, ctx.now)?
+        }
+    };
+    transition(ctx, &row, next)?;
+    Ok(None)
+}
+
+/// Returns the state in which a claimed message waits for `pause` and through quiet hours, with no attempt used up.
+fn postpone(ctx: &mut Context<'_>, row: &Message, pause: Millis) -> Result<Delivery> {
+    let community = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
+    let at = quiet::send_at(row.kind.purpose(), ctx.now.saturating_add(pause), communities::utc_offset(&community.time_zone));
+    Ok(Delivery::Waiting { failed: u32::try_from(row.failures).unwrap_or(u32::MAX), at })
+}
+
+/// Returns the state of a claimed message after a failed attempt.
+fn retry(row: &Message, now: Millis) -> Result<Delivery> {
+    let current = delivery_state(row)?;
+    Ok(if row.urgent {
+        current.retry_code(now, row.expires_at)
+    } else {
+        current.after(Event::Unreachable, now, Some(row.expires_at))
+    })
+}
+
+fn decrypt_message(ctx: &Context<'_>, row: &Message, attempt: &str) -> Result<OutgoingMessage, Fault> {
+    let sealed = row.phone.as_deref().zip(row.parameters.as_deref());
+    let (phone, parameters) = sealed.ok_or(Fault::Impossible("a message that waits without a phone"))?;
+    let phone = ctx.vault.open_text(StorageLocation(PHONE_COLUMN, &row.id), phone)?;
+    let values = ctx.vault.open_json(StorageLocation(PARAMETERS_COLUMN, &row.id), parameters)?;
+    Ok(OutgoingMessage {
+        id: row.id.clone(),
+        attempt: attempt.to_owned(),
+        urgent: row.urgent,
+        kind: row.kind,
+        phone,
+        values,
+        unsure_since: row.unsure_since,
+    })
+}
+
+/// Records the result of a send attempt. Does nothing if the attempt has been abandoned in the meantime.
+pub fn record_result(ctx: &mut Context<'_>, message: &OutgoingMessage, result: &SendResult) -> Result<()> {
+    let Some(row) = find_attempt(ctx, &message.id, &message.attempt)? else { return Ok(()) };
+    apply_outcome(ctx, &row, &result.outcome)?;
+    if let SendOutcome::Submitted { reference: Some(reference), sent_at, .. } = &result.outcome {
+        sms_reports::schedule(ctx, &row, &message.phone, reference, *sent_at)?;
+    }
+    let (id, outcome) = match result.outcome {
+        SendOutcome::Accepted | SendOutcome::Submitted { .. } => (row.id, LegOutcome::Passed),
+        SendOutcome::Refused | SendOutcome::NumberRefused => (ctx.new_id(), LegOutcome::Failed),
+        SendOutcome::Unreachable { .. } | SendOutcome::Unknown { .. } => (ctx.new_id(), LegOutcome::Unanswered),
+        SendOutcome::InProgress | SendOutcome::Postponed { .. } | SendOutcome::Held(_) => return Ok(()),
+    };
+    let stored = SmsResult {
+        id,
+        leg: Leg::Sending,
+        at: ctx.now,
+        outcome,
+        code: result.code.clone(),
+        phone_tag: sms_health::tag_phone(ctx, &message.phone),
+        concerns_number: result.outcome == SendOutcome::NumberRefused,
+    };
+    Ok(sms_result::add(ctx.conn, &stored)?)
+}
+
+/// Returns the message if this attempt is still under way.
+fn find_attempt(ctx: &mut Context<'_>, id: &str, attempt: &str) -> Result<Option<Message>> {
+    Ok(message::by_id(ctx.conn, id)?.filter(|row| row.attempt.as_deref() == Some(attempt)))
+}
+
+fn apply_outcome(ctx: &mut Context<'_>, row: &Message, outcome: &SendOutcome) -> Result<()> {
+    let (current, expires) = (delivery_state(row)?, Some(row.expires_at));
+    let next = match outcome {
+        SendOutcome::Accepted => current.after(Event::Taken, ctx.now, expires),
+        SendOutcome::Refused | SendOutcome::NumberRefused => current.after(Event::Refused, ctx.now, expires),
+        SendOutcome::InProgress => current.at_work(ctx.now, expires),
+        SendOutcome::Unreachable { pause } => retry(row, ctx.now)?.not_before(ctx.now.saturating_add(*pause)),
+        SendOutcome::Unknown { pause } => {
+            message::mark_unsure(ctx.conn, &row.id, row.at)?;
+            retry(row, ctx.now)?.not_before(ctx.now.saturating_add(*pause))
+        }
+        SendOutcome::Submitted { template, .. } => {
+            sms_holds::lift(ctx, template)?;
+            current.after(Event::Taken, ctx.now, expires)
+        }
+        SendOutcome::Postponed { pause } => postpone(ctx, row, *pause)?,
+        SendOutcome::Held(cause) => {
+            sms_holds::place(ctx, cause, Some(row.kind).filter(|_| !row.urgent))?;
+            postpone(ctx, row, sms_holds::RETRY_MS)?
+        }
+    };
+    transition(ctx, row, next)
+}
+
+/// Records a delivery report from the carrier, for messages of any community. `code` is the carrier's reason, or empty. Unknown
+/// ids are ignored, because reports can arrive after the message was deleted.
+pub fn record_delivery_report(ctx: &mut Context<'_>, id: &str, is_delivered: bool, code: &str) -> Result<()> {
+    let Some(row) = message::by_id(ctx.conn, id)? else { return Ok(()) };
+    let (event, outcome) =
+        if is_delivered { (Event::Arrived, LegOutcome::Passed) } else { (Event::NotArrived, LegOutcome::Failed) };
+    let current = delivery_state(&row)?;
+    let next = current.after(event, ctx.now, Some(row.expires_at));
+    if next == current {
+        return Ok(());
+    }
+    transition(ctx, &row, next)?;
+    let stored = SmsResult {
+        id: ctx.new_id(),
+        leg: Leg::Delivery,
+        // The time of sending. Failures are reported hours after deliveries, so by the time of the report they would always be last.
+        at: row.at.min(ctx.now),
+        outcome,
+        code: code.to_owned(),
+        phone_tag: sms_result::find_phone_tag(ctx.conn, id)?.unwrap_or_default(),
+        // A petitioner can type a number that nobody has.
+        concerns_number: row.unlisted && !is_delivered,
+    };
+    Ok(sms_result::add(ctx.conn, &stored)?)
+}
+
+/// Whether [`clean_up_queue`] has to run. This only reads.
+pub fn needs_cleanup(conn: &mut Connection, now: Millis) -> Result<bool, StoreError> {
+    message::needs_cleanup(conn, now, now.saturating_sub(LEASE_MS))
+}
+
+/// Expires outdated messages, counts abandoned attempts as failed, and deletes old records of one-time codes and attempts.
+pub fn clean_up_queue(ctx: &mut Context<'_>) -> Result<()> {
+    for (id, attempt) in message::list_abandoned_attempts(ctx.conn, ctx.now.saturating_sub(LEASE_MS), BATCH_SIZE)? {
+        if let Some(row) = find_attempt(ctx, &id, attempt.as_deref().unwrap_or(""))? {
+            apply_outcome(ctx, &row, &SendOutcome::Unknown { pause: 0 })?;
+        }
+    }
+    let expired = message::mark_expired_as_failed(ctx.conn, ctx.now)?;
+    if expired > 0 {
+        tracing::warn!(expired, "messages to phones were not sent in time");
+    }
+    sms_health::delete_old(ctx)?;
+    Ok(message::delete_old_urgent(ctx.conn, ctx.now.saturating_sub(CODE_RETENTION_MS))?)
+}
+
+/// Returns the number of messages that are queued or being sent, and how long the oldest one is overdue, in milliseconds. A
+/// message is also overdue while it waits for a provider that takes none.
+pub fn backlog(conn: &mut Connection, now: Millis) -> Result<(i64, Millis), StoreError> {
+    let (count, due_since) = message::backlog(conn, now)?;
+    let standstill = if count > 0 { sms_health::find_standstill(conn, now)? } else { None };
+    let stuck_since = match standstill {
+        Some(since) => message::oldest_waiting(conn)?.map(|queued_at| queued_at.max(since)),
+        None => None,
+    };
+    Ok((count, due_since.into_iter().chain(stuck_since).min().map_or(0, |since| now.saturating_sub(since).max(0))))
+}
+
+/// Moves a message to its next state. Fails with a conflict if another transaction changed it first. The caller can then retry.
+fn transition(ctx: &mut Context<'_>, row: &Message, next: Delivery) -> Result<()> {
+    if next == delivery_state(row)? {
+        return Ok(());
+    }
+    if !message::update_state(ctx.conn, row, &to_stored_state(next))? {
+        return Err(StoreError::Conflict.into());
+    }
+    sms_budget::count_if_sent(ctx, row, next)?;
+    log_failure(&row.id, row.kind, next);
+    Ok(())
+}
+
+fn delivery_state(row: &Message) -> Result<Delivery> {
+    let failures = u32::try_from(row.failures).unwrap_or(u32::MAX);
+    Ok(match (row.state, row.because) {
+        (MessageStatus::Waiting, _) => Delivery::Waiting { failed: failures, at: row.at },
+        (MessageStatus::Sending, _) => Delivery::Sending { failed: failures, since: row.at },
+        (MessageStatus::Accepted, _) => Delivery::Accepted { at: row.at },
+        (MessageStatus::Delivered, _) => Delivery::Delivered { at: row.at },
+        (MessageStatus::Failed, Some(because)) => Delivery::Failed { at: row.at, because },
+        _ => return Err(Fault::Impossible("a message in no known state").into()),
+    })
+}

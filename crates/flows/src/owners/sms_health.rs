@@ -1,0 +1,213 @@
+//! Tells from the latest results, across all estates, whether messages get through.
+//!
+//! The operator sees every trouble with its error code. Owners and staff only learn that SMS are out. That must say nothing about
+//! a person, and no visitor may bring it about. So it leaves out what may be due to one number, and once it is said it stays until
+//! a message gets through: asking for somebody's code cannot switch it on and off.
+
+use std::collections::BTreeSet;
+
+use yepiao_election::language::Text;
+use yepiao_election::time::{DAY_MS, MINUTE_MS};
+use yepiao_store::owners::sms_result::{self, Leg, LegOutcome, SmsResult};
+use yepiao_store::{Connection, Millis, StoreError};
+
+use crate::owners::sms_holds::{self, Hold, HoldReason};
+use crate::owners::sms_signature;
+use crate::{Context, Result};
+
+/// How many of the latest results are judged.
+const WINDOW: i64 = 20;
+/// How long a result counts. No message waits longer.
+const RETENTION_MS: Millis = 3 * DAY_MS;
+/// Fewer failures than this are chance.
+const MIN_FAILURES: usize = 5;
+/// Failures with fewer phones than this may be the fault of those phones.
+const MIN_PHONES: usize = 3;
+/// So many unanswered attempts in a row are an outage at once. Fewer are one after a minute.
+const LONG_SILENCE: usize = 10;
+
+/// The way in which messages fail.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum TroubleKind {
+    Unanswered,
+    Refused,
+    Undelivered,
+}
+
+/// Most of the latest messages failed in one way.
+#[derive(Debug)]
+pub struct Trouble {
+    kind: TroubleKind,
+    failed: usize,
+    judged: usize,
+    /// The most frequent error code. It can be empty.
+    code: String,
+    /// False if the newest message got through, or only a few phones are concerned.
+    pub is_outage: bool,
+}
+
+impl Trouble {
+    fn new(kind: TroubleKind, failures: &[&SmsResult], judged: usize, is_outage: bool) -> Self {
+        let codes = || failures.iter().map(|result| &result.code);
+        let code = codes().max_by_key(|code| codes().filter(|other| other == code).count()).cloned().unwrap_or_default();
+        Self { kind, failed: failures.len(), judged, code, is_outage }
+    }
+
+    /// Says what is wrong and what to do, in Chinese and English.
+    pub fn describe(&self) -> Text<String> {
+        let Self { failed, judged, code, .. } = self;
+        let [zh, en] = match self.kind {
+            TroubleKind::Unanswered => [
+                format!("连续 {failed} 次连不上短信公司，或者它有故障"),
+                format!("{failed} attempts in a row did not reach the provider, or it has a fault"),
+            ],
+            TroubleKind::Refused => [
+                format!("最近 {judged} 条短信，短信公司拒绝了 {failed} 条"),
+                format!("the provider refused {failed} of the last {judged} messages"),
+            ],
+            TroubleKind::Undelivered => [
+                format!("最近 {judged} 条有回音的短信，{failed} 条没有送到手机"),
+                format!("{failed} of the last {judged} reported messages were not delivered"),
+            ],
+        };
+        let [zh_advice, en_advice] = match self.kind {
+            TroubleKind::Unanswered => [
+                "请检查服务器能不能上网，再看短信公司有没有故障公告。恢复以后短信会自动接着发；在“系统”页点“发送测试短信”，可以马上知道好了没有",
+                "Check the server's network and the provider's status. Messages then go on by themselves; a test message shows at once whether it works",
+            ],
+            TroubleKind::Refused => [
+                "请在短信公司的网站上查这个错误码，或者问他们的客服。办好以后，在“系统”页点“发送测试短信”；发出去了，这一项就恢复正常",
+                "Look up this error code on the provider's website, or ask its support. Then send a test message, which clears this finding",
+            ],
+            TroubleKind::Undelivered => [
+                "请在短信公司的网站上看发送记录里的失败原因；常见的是签名在运营商的报备失效了。以后的短信送到了，这一项会自己恢复正常",
+                "Read the reasons in the provider's list of sent messages; often the signature's filing with the carriers has lapsed. This finding ends when later messages arrive",
+            ],
+        };
+        let [zh_code, en_code] =
+            if code.is_empty() { [String::new(), String::new()] } else { [format!("（{code}）"), format!(" ({code})")] };
+        [format!("{zh}{zh_code}。{zh_advice}"), format!("{en}{en_code}. {en_advice}")]
+    }
+}
+
+/// `attempts` are the newest first.
+fn find_silence(attempts: &[&SmsResult], now: Millis) -> Option<Trouble> {
+    let run: Vec<&SmsResult> = attempts.iter().copied().take_while(|result| result.outcome == LegOutcome::Unanswered).collect();
+    let is_lasting = run.len() > 1 && run.last().is_some_and(|first| now.saturating_sub(first.at) >= MINUTE_MS);
+    (is_lasting || run.len() >= LONG_SILENCE).then(|| Trouble::new(TroubleKind::Unanswered, &run, run.len(), true))
+}
+
+/// `results` are the newest first.
+fn find_majority(kind: TroubleKind, results: &[&SmsResult]) -> Option<Trouble> {
+    let answered: Vec<&SmsResult> = results.iter().copied().filter(|result| result.outcome != LegOutcome::Unanswered).collect();
+    let failures: Vec<&SmsResult> = answered.iter().copied().filter(|result| result.outcome == LegOutcome::Failed).collect();
+    if failures.len() < MIN_FAILURES || failures.len().saturating_mul(2) <= answered.len() {
+        return None;
+    }
+    let phones: BTreeSet<&str> = failures.iter().map(|result| result.phone_tag.as_str()).collect();
+    let is_outage = phones.len() >= MIN_PHONES && answered.first().is_some_and(|newest| newest.outcome == LegOutcome::Failed);
+    Some(Trouble::new(kind, &failures, answered.len(), is_outage))
+}
+
+/// The holds and the latest results.
+pub struct SmsHealth {
+    pub holds: Vec<Hold>,
+    attempts: Vec<SmsResult>,
+    reports: Vec<SmsResult>,
+    now: Millis,
+}
+
+impl SmsHealth {
+    fn judge(&self, counts: fn(&&SmsResult) -> bool) -> Vec<Trouble> {
+        let attempts: Vec<&SmsResult> = self.attempts.iter().filter(counts).collect();
+        let reports: Vec<&SmsResult> = self.reports.iter().filter(counts).collect();
+        let troubles = [
+            find_silence(&attempts, self.now),
+            find_majority(TroubleKind::Refused, &attempts),
+            find_majority(TroubleKind::Undelivered, &reports),
+        ];
+        troubles.into_iter().flatten().collect()
+    }
+
+    /// What the operator should know, besides the holds.
+    pub fn list_troubles(&self) -> Vec<Trouble> {
+        self.judge(|_| true)
+    }
+
+    /// Whether most of the latest messages failed. Held messages do not count as failed.
+    pub fn is_failing(&self) -> bool {
+        self.list_troubles().iter().any(|trouble| trouble.is_outage)
+    }
+
+    /// When the provider last accepted a queued message, if that is among the latest attempts.
+    pub fn last_accepted_at(&self) -> Option<Millis> {
+        self.attempts.iter().find(|result| result.outcome == LegOutcome::Passed).map(|result| result.at)
+    }
+}
+
+/// Reads the state with three small queries, whatever the number of estates and messages.
+pub fn read(conn: &mut Connection, now: Millis) -> Result<SmsHealth, StoreError> {
+    let cutoff = now.saturating_sub(RETENTION_MS);
+    Ok(SmsHealth {
+        holds: sms_holds::list(conn, now)?,
+        attempts: sms_result::list_latest(conn, Leg::Sending, cutoff, WINDOW)?,
+        reports: sms_result::list_latest(conn, Leg::Delivery, cutoff, WINDOW)?,
+        now,
+    })
+}
+
+/// What everybody may know about codes that cannot come.
+pub struct Outage {
+    is_general: bool,
+    /// The templates of codes that the provider refuses.
+    held_codes: Vec<String>,
+    /// Whether the signature is not filed with some carrier.
+    pub is_signature_unfiled: bool,
+}
+
+impl Outage {
+    pub fn stops(&self, template: &str) -> bool {
+        self.is_general || self.held_codes.iter().any(|held| held == template)
+    }
+
+    pub(crate) const fn stops_any_code(&self) -> bool {
+        self.is_general || !self.held_codes.is_empty()
+    }
+}
+
+pub fn read_outage(ctx: &mut Context<'_>) -> Result<Outage> {
+    let (health, faults) = (read(ctx.conn, ctx.now)?, sms_signature::list_faults(ctx.conn)?);
+    // With one carrier of the three, most owners still get their codes.
+    let is_general = faults.iter().filter(|fault| fault.needs_action()).count() > 1
+        || health.holds.iter().any(Hold::covers_all)
+        || health.judge(|result| !result.concerns_number).iter().any(|trouble| trouble.is_outage);
+    // The settings show a missing id without anybody asking for a code, so that hold would only tell that somebody has.
+    let held = health.holds.into_iter().filter(|hold| hold.topic.is_none() && hold.reason != HoldReason::NoTemplateId);
+    Ok(Outage { is_general, held_codes: held.map(|hold| hold.template).collect(), is_signature_unfiled: !faults.is_empty() })
+}
+
+/// Since when no message at all has got past the provider.
+pub(crate) fn find_standstill(conn: &mut Connection, now: Millis) -> Result<Option<Millis>, StoreError> {
+    let health = read(conn, now)?;
+    if let Some(hold) = health.holds.iter().find(|hold| hold.covers_all()) {
+        return Ok(Some(hold.since));
+    }
+    let is_silent = health.list_troubles().iter().any(|trouble| trouble.kind == TroubleKind::Unanswered);
+    if is_silent { sms_result::find_silence_start(conn) } else { Ok(None) }
+}
+
+pub(crate) fn tag_phone(ctx: &Context<'_>, phone: &str) -> String {
+    ctx.vault.keyed_digest("sms_result_phone", &[phone]).chars().take(2).collect()
+}
+
+pub(crate) fn delete_old(ctx: &mut Context<'_>) -> Result<()> {
+    Ok(sms_result::delete_old(ctx.conn, ctx.now.saturating_sub(RETENTION_MS))?)
+}
+
+/// Forgets what a test message that the provider accepted has disproved. A cause that remains shows again with the next
+/// messages. It proves nothing about delivery, so those results stay.
+pub fn record_good_test(ctx: &mut Context<'_>) -> Result<()> {
+    sms_holds::lift_all(ctx)?;
+    sms_result::delete_failed_attempts(ctx.conn)?;
+    sms_signature::request_check(ctx)
+}

@@ -1,0 +1,87 @@
+//! Decides which instance tells the operator of a finding, and when: once a day by each channel.
+
+use yepiao_assembly::message::phone::takes_sms;
+use yepiao_election::language::Text;
+use yepiao_election::time::{DAY_MS, HOUR_MS};
+use yepiao_store::accounts::account;
+use yepiao_store::upkeep::alert;
+pub use yepiao_store::upkeep::alert::AlertChannel;
+use yepiao_store::{Connection, Millis, StoreError};
+use zeroize::Zeroizing;
+
+use crate::accounts::join::PHONE_COLUMN;
+use crate::base::column;
+use crate::base::vault::Vault;
+use crate::owners::sms_health;
+use crate::{Context, Result, StorageLocation};
+
+/// The pause after an alert that went out.
+pub const REPEAT_MS: Millis = DAY_MS;
+/// The pause after one that did not, or whose instance stopped while it was sending.
+pub const RETRY_MS: Millis = 15 * 60_000;
+/// A due time further ahead was written under a wrong clock, and must not silence the alert.
+const MAX_PAUSE_MS: Millis = 7 * DAY_MS;
+const FAILURE_COLUMN: &str = "alerts.failure";
+
+/// Whether an alert with this due time may be sent now.
+pub fn is_due(due_at: Millis, now: Millis) -> bool {
+    !(1..=MAX_PAUSE_MS).contains(&due_at.saturating_sub(now))
+}
+
+/// Returns true if the alert is due and the caller is the one to send it.
+pub fn claim(ctx: &mut Context<'_>, channel: AlertChannel, subject: &str) -> Result<bool> {
+    let retry_at = ctx.now.saturating_add(RETRY_MS);
+    Ok(match alert::find_due_time(ctx.conn, channel, subject)? {
+        Some(due_at) => is_due(due_at, ctx.now) && alert::postpone(ctx.conn, channel, subject, due_at, retry_at)?,
+        None => {
+            alert::add(ctx.conn, channel, subject, retry_at)?;
+            true
+        }
+    })
+}
+
+/// Notes what became of the claimed alerts. `failure` says why the channel did not take them.
+pub fn record_outcome(
+    ctx: &mut Context<'_>,
+    channel: AlertChannel,
+    subjects: &[String],
+    due_at: Millis,
+    failure: Option<&Text<String>>,
+) -> Result<()> {
+    let failure = failure.map(|words| column::to_json(FAILURE_COLUMN, words)).transpose()?;
+    alert::clear_failures(ctx.conn, channel)?;
+    for subject in subjects {
+        alert::set_outcome(ctx.conn, channel, subject, due_at, failure.as_deref())?;
+    }
+    Ok(())
+}
+
+/// Why the channel's latest alert did not go out, if that was lately.
+pub fn find_failure(conn: &mut Connection, channel: AlertChannel, now: Millis) -> Result<Option<Text<String>>> {
+    let failure = alert::find_failure(conn, channel, now.saturating_sub(HOUR_MS))?;
+    Ok(failure.map(|text| column::from_json(FAILURE_COLUMN, &text)).transpose()?)
+}
+
+/// Forgets why the latest alert by SMS failed, because its advice (to pay, for example) no longer holds.
+pub fn forget_sms_failure(ctx: &mut Context<'_>) -> Result<()> {
+    Ok(alert::clear_failures(ctx.conn, AlertChannel::Sms)?)
+}
+
+/// Forgets the failures that a test message has disproved.
+pub fn record_good_test(ctx: &mut Context<'_>) -> Result<()> {
+    sms_health::record_good_test(ctx)?;
+    forget_sms_failure(ctx)
+}
+
+/// The operators' mobile numbers, each once. One whose key is missing is left out, so that the others hear of that key.
+pub fn list_operator_phones(conn: &mut Connection, vault: &Vault) -> Result<Vec<Zeroizing<String>>, StoreError> {
+    let mut phones = Vec::new();
+    for operator in account::operators(conn)? {
+        let location = StorageLocation(PHONE_COLUMN, &operator.id);
+        let phone = operator.phone.as_deref().and_then(|sealed| vault.open_text(location, sealed).ok());
+        if let Some(phone) = phone.filter(|phone| takes_sms(phone) && !phones.contains(phone)) {
+            phones.push(phone);
+        }
+    }
+    Ok(phones)
+}

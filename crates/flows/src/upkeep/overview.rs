@@ -1,0 +1,372 @@
+//! The overview of an office's estates: the status of each estate, and which estates need help.
+//!
+//! Each batch of estates is loaded with a fixed number of SQL queries. The overview therefore has only a part of each estate's
+//! [`tasks`]: all legal duties, but no notices and none of the steps before the announcement.
+
+use std::collections::{HashMap, HashSet};
+
+use jiff::civil::Date;
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::duties::Duty;
+use yepiao_assembly::term::proposal::{Proposal, Side};
+use yepiao_election::weight::Weight;
+use yepiao_store::Millis;
+use yepiao_store::accounts::community::{self, Community, Filter};
+use yepiao_store::accounts::office;
+use yepiao_store::upkeep::overview::{self, Preparations, TurnoutRow};
+
+use crate::accounts::access::OfficeAccess;
+use crate::accounts::committee::StoredTerm;
+use crate::accounts::roles::Role;
+use crate::accounts::{communities, estate_search};
+use crate::base::column;
+use crate::governance::duties::{self, EstateOverviewData};
+use crate::owners::rolls;
+use crate::upkeep::tasks::{self, Area, EstateFacts, Task, Urgency};
+use crate::voting::casting::turnout::Turnout;
+use crate::voting::filing::{self, FilingWait};
+use crate::voting::notices;
+use crate::voting::polls::{self, Poll};
+use crate::{Context, Error, Result};
+
+/// Number of estates whose polls are in memory at once.
+const BATCH_SIZE: usize = 201;
+/// How long after its announced start a poll that has not opened counts as overdue, in milliseconds. Opening many polls at once
+/// takes some time.
+const OPENING_GRACE_MS: Millis = 15 * 60 * 1000;
+
+/// The event or duty that a deadline belongs to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum DeadlineKind {
+    Duty(Duty),
+    VotingBegins,
+    VotingEnds,
+    /// The earliest possible end of a publication period. The period ends later if its notice was posted late.
+    PublicationEnds,
+    /// The last day on which the office can confirm a change of the committee.
+    TermProposal,
+}
+
+#[derive(Debug)]
+pub struct Deadline {
+    pub kind: DeadlineKind,
+    pub day: Date,
+    pub is_overdue: bool,
+    /// The id of the related poll, if any.
+    pub poll: Option<String>,
+}
+
+pub struct PollOverview {
+    pub id: String,
+    pub title: String,
+    pub phase: Phase,
+    /// How many of its stages it has reached, and how many it has.
+    pub stages: (usize, usize),
+    pub has_decided_nothing: bool,
+    /// `None` until voting starts.
+    pub turnout: Option<Turnout>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ChairState {
+    /// There is no chair and no valid invitation for one.
+    Missing,
+    Invited,
+    Joined,
+}
+
+pub struct EstateOverview {
+    pub id: String,
+    pub name: String,
+    /// The name of the estate's street office.
+    pub street: String,
+    /// The number of owners on the newest roll.
+    pub owners: Option<u64>,
+    pub chair: ChairState,
+    /// The account of the chair who was appointed last.
+    pub chair_account: Option<String>,
+    /// The poll that is open for voting, or else the newest active poll.
+    pub poll: Option<PollOverview>,
+    /// The other active polls: open polls first, then newest first.
+    pub other_polls: Vec<PollOverview>,
+    pub has_unanswered_filing: bool,
+    pub objection_count: i64,
+    /// The id of a poll with unanswered objections.
+    pub poll_with_objections: Option<String>,
+    /// All deadlines, earliest first.
+    pub deadlines: Vec<Deadline>,
+    pub term_ends_on: Option<Date>,
+    /// The day in the estate's time zone.
+    pub today: Date,
+    /// Most urgent first.
+    pub tasks: Vec<Task>,
+}
+
+/// What is counted for the active polls of a batch of estates.
+pub(crate) struct PollCounts {
+    turnouts: Vec<TurnoutRow>,
+    /// The number of unanswered objections, by poll.
+    pub(crate) objections: HashMap<String, i64>,
+    /// Only of the polls that are announced.
+    pub(crate) preparations: Preparations,
+    /// The polls whose filing was handed in, and has no answer.
+    pub(crate) unanswered_filings: HashSet<String>,
+}
+
+impl EstateOverview {
+    pub fn count_polls(&self) -> usize {
+        self.poll.iter().chain(&self.other_polls).count()
+    }
+
+    pub fn overdue_deadlines(&self) -> impl Iterator<Item = &Deadline> {
+        self.deadlines.iter().filter(|deadline| deadline.is_overdue)
+    }
+
+    /// The overdue deadlines, or the overdue tasks if those are more: a voting's preparations are no deadline.
+    pub fn count_overdue(&self) -> usize {
+        self.overdue_deadlines().count().max(self.overdue_tasks().count())
+    }
+
+    pub fn overdue_tasks(&self) -> impl Iterator<Item = &Task> {
+        self.tasks.iter().filter(|task| task.due.is_some_and(|due| due < self.today))
+    }
+
+    pub fn is_overdue(&self) -> bool {
+        self.count_overdue() > 0
+    }
+
+    pub fn next_deadline(&self) -> Option<&Deadline> {
+        self.deadlines.iter().find(|deadline| !deadline.is_overdue)
+    }
+
+    /// Whether there is a submitted petition that the office has not marked as handled.
+    pub fn has_unhandled_petition(&self) -> bool {
+        self.deadlines.iter().any(|deadline| matches!(deadline.kind, DeadlineKind::Duty(Duty::FormGroup | Duty::AnswerPetition)))
+    }
+
+    /// Whether a change of the committee waits for the office to confirm it.
+    pub fn has_term_proposal(&self) -> bool {
+        self.deadlines.iter().any(|deadline| deadline.kind == DeadlineKind::TermProposal)
+    }
+
+    pub fn needs_office_action(&self) -> bool {
+        self.chair == ChairState::Missing
+            || self.has_unhandled_petition()
+            || self.has_term_proposal()
+            || self.has_unanswered_filing
+    }
+
+    pub fn needs_attention(&self) -> bool {
+        let is_set_up = self.chair == ChairState::Joined && self.owners.is_some();
+        let is_stalled = self.tasks.iter().any(|task| task.rate_urgency(self.today) == Urgency::Blocking);
+        self.is_overdue() || self.needs_office_action() || self.objection_count > 0 || is_stalled || !is_set_up
+    }
+
+    pub fn is_voting(&self) -> bool {
+        self.poll.as_ref().is_some_and(|poll| poll.phase == Phase::Open)
+    }
+}
+
+/// Returns up to `limit` estates of an office, starting after the id `after`. With `search`, returns only estates whose name or
+/// address matches.
+pub fn page(
+    ctx: &mut Context<'_>,
+    access: &OfficeAccess,
+    search: Option<&str>,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<EstateOverview>> {
+    access.require_staff()?;
+    let streets: HashMap<String, String> =
+        office::list_streets(ctx.conn, &access.office().id)?.into_iter().map(|street| (street.id, street.name)).collect();
+    let filter = Filter { offices: Some(streets.keys().cloned().collect()), ..Filter::default() };
+    let filter = estate_search::narrow_filter(ctx, filter, search)?;
+    let mut rows = Vec::new();
+    for batch in community::page(ctx.conn, &filter, after, limit)?.chunks(BATCH_SIZE) {
+        rows.extend(load_batch(ctx, batch, &streets)?);
+    }
+    Ok(rows)
+}
+
+fn group_by<T>(rows: Vec<T>, key: impl Fn(&T) -> &String) -> HashMap<String, Vec<T>> {
+    let mut groups: HashMap<String, Vec<T>> = HashMap::new();
+    for row in rows {
+        groups.entry(key(&row).clone()).or_default().push(row);
+    }
+    groups
+}
+
+/// Builds the active polls of some estates, each with its extent, its first round, its petition, its decisions and its meeting's notice.
+fn load_polls(ctx: &mut Context<'_>, estates: &[&str]) -> Result<Vec<Poll>> {
+    let mut rows = overview::active_polls(ctx.conn, estates)?;
+    rows.sort_by(|one, other| (one.created_at, &one.id).cmp(&(other.created_at, &other.id)));
+    let ids: Vec<&str> = rows.iter().map(|row| row.id.as_str()).collect();
+    let mut agendas = group_by(overview::list_agendas(ctx.conn, &ids)?, |agenda| &agenda.poll_id);
+    let mut petitions: HashMap<_, _> = overview::list_petition_answers(ctx.conn, &ids)?.into_iter().collect();
+    let mut polls = Vec::new();
+    for row in rows {
+        let mut poll = Poll::from_row(row)?;
+        poll.origin.petition_id = petitions.remove(&poll.row.id).flatten();
+        if let Some(agenda) = agendas.remove(&poll.row.id).into_iter().flatten().next() {
+            (poll.extent, poll.follows) = (column::from_json("poll_agendas.extent", &agenda.extent)?, agenda.follows);
+        }
+        polls.push(poll);
+    }
+    polls::load_decisions(ctx, &mut polls)?;
+    notices::load_meeting_notices(ctx, &mut polls)?;
+    Ok(polls)
+}
+
+fn load_poll_counts(ctx: &mut Context<'_>, polls: &[Poll]) -> Result<PollCounts> {
+    let ids: Vec<&str> = polls.iter().map(|poll| poll.row.id.as_str()).collect();
+    let announced: Vec<&str> =
+        polls.iter().filter(|poll| poll.phase() == Phase::Announced).map(|poll| poll.row.id.as_str()).collect();
+    let unfiled = polls.iter().filter(|poll| matches!(poll.phase(), Phase::Published | Phase::Final));
+    let mut filings = filing::load_histories(ctx, &unfiled.map(|poll| poll.row.id.as_str()).collect::<Vec<_>>())?;
+    filings.retain(|_, history| matches!(history.wait, Some(FilingWait::Answer)));
+    Ok(PollCounts {
+        unanswered_filings: filings.into_keys().collect(),
+        turnouts: overview::poll_turnouts(ctx.conn, &ids)?,
+        objections: overview::count_unanswered_objections(ctx.conn, &ids)?.into_iter().collect(),
+        preparations: overview::load_preparations(ctx.conn, &announced)?,
+    })
+}
+
+/// Loads what the duties of each estate follow from.
+fn load_estate_data(ctx: &mut Context<'_>, ids: &[&str], polls: Vec<Poll>) -> Result<Vec<EstateOverviewData>> {
+    let mut polls = group_by(polls, |poll| &poll.row.community_id);
+    let mut terms = group_by(overview::newest_terms(ctx.conn, ids)?, |row| &row.community_id);
+    let mut petitions = group_by(overview::handed_in_petitions(ctx.conn, ids)?, |row| &row.community_id);
+    let mut ticks = group_by(overview::list_duty_ticks(ctx.conn, ids)?, |row| &row.community_id);
+    let mut all_data = Vec::new();
+    for id in ids.iter().copied() {
+        all_data.push(EstateOverviewData {
+            polls: polls.remove(id).unwrap_or_default(),
+            term: terms.remove(id).into_iter().flatten().next().map(|row| StoredTerm::open(ctx, row)).transpose()?,
+            petitions: petitions.remove(id).unwrap_or_default(),
+            ticks: ticks.remove(id).unwrap_or_default(),
+        });
+    }
+    Ok(all_data)
+}
+
+fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<String, String>) -> Result<Vec<EstateOverview>> {
+    let ids: Vec<&str> = estates.iter().map(|estate| estate.id.as_str()).collect();
+    let all_polls = load_polls(ctx, &ids)?;
+    let counts = load_poll_counts(ctx, &all_polls)?;
+    let all_data = load_estate_data(ctx, &ids, all_polls)?;
+    let with_data: Vec<(&Community, &EstateOverviewData)> = estates.iter().zip(&all_data).collect();
+    let all_duties = duties::list_for_overview(ctx, &with_data)?;
+    let mut all_issues = group_by(overview::count_issues(ctx.conn, &ids)?, |row| &row.community_id);
+    let (rolls, chairs) = (overview::newest_rolls(ctx.conn, &ids)?, overview::list_chairs(ctx.conn, &ids)?);
+    let with_invited_chair = overview::list_communities_inviting(ctx.conn, &ids, Role::Chair, ctx.now)?;
+    let mut rows = Vec::new();
+    for ((estate, data), open_duties) in with_data.into_iter().zip(&all_duties) {
+        let (id, today) = (&estate.id, communities::local_date(estate, ctx.now)?);
+        let mut sorted_polls: Vec<&Poll> = data.polls.iter().collect();
+        sorted_polls.sort_by_key(|poll| poll.phase() == Phase::Open);
+        let main_poll = sorted_polls.pop();
+        let chair_account = chairs.iter().find(|(community, _)| community == id).map(|(_, account)| account.clone());
+        let chair = if chair_account.is_some() {
+            ChairState::Joined
+        } else if with_invited_chair.iter().flatten().any(|invited_estate| invited_estate == id) {
+            ChairState::Invited
+        } else {
+            ChairState::Missing
+        };
+        let roll_total = rolls.iter().find(|roll| roll.community_id == *id).map(rolls::read_total).transpose()?;
+        let issues = all_issues.remove(id).unwrap_or_default();
+        let proposals = data.term.iter().flat_map(|stored_term| stored_term.term.open_proposals(today));
+        let proposals: Vec<&Proposal> = proposals.filter(|proposal| proposal.waits_for == Side::Street).collect();
+        let facts = EstateFacts {
+            now: ctx.now,
+            today,
+            chair,
+            chairs: chairs.iter().filter(|(community, _)| community == id).map(|(_, account)| account.as_str()).collect(),
+            has_roll: roll_total.is_some(),
+            polls: &data.polls,
+            counts: &counts,
+            term: data.term.as_ref(),
+            proposal_count: proposals.len(),
+            duties: open_duties,
+            issues: &issues,
+        };
+        let tasks = tasks::summarize_tasks(&facts)?;
+        let poll_ids = data.polls.iter().map(|poll| &poll.row.id);
+        let describe = |poll: &Poll| to_poll_overview(poll, &counts.turnouts);
+        rows.push(EstateOverview {
+            id: id.clone(),
+            name: estate.name.clone(),
+            street: estate.office_id.as_ref().and_then(|office| streets.get(office)).cloned().unwrap_or_default(),
+            owners: roll_total.map(|total| total.people),
+            chair,
+            chair_account,
+            poll: main_poll.map(describe).transpose()?,
+            other_polls: sorted_polls.into_iter().rev().map(describe).collect::<Result<_>>()?,
+            has_unanswered_filing: poll_ids.clone().any(|poll| counts.unanswered_filings.contains(poll)),
+            objection_count: poll_ids.clone().filter_map(|poll| counts.objections.get(poll)).sum(),
+            poll_with_objections: poll_ids.filter(|poll| counts.objections.contains_key(*poll)).min().cloned(),
+            deadlines: list_deadlines(&facts, &tasks, &proposals, ctx.now)?,
+            term_ends_on: data.term.as_ref().map(|stored_term| stored_term.term.ends_on),
+            today,
+            tasks,
+        });
+    }
+    Ok(rows)
+}
+
+fn to_poll_overview(poll: &Poll, turnouts: &[TurnoutRow]) -> Result<PollOverview> {
+    let weight = |people: i64, area: i64| Ok::<_, Error>(Weight { people: u64::try_from(people)?, area: u64::try_from(area)? });
+    let turnout = match turnouts.iter().find(|row| row.poll_id == poll.row.id && poll.phase() >= Phase::Open) {
+        Some(row) => {
+            Some(Turnout { took_part: weight(row.people, row.area)?, entitled: weight(row.entitled_people, row.entitled_area)? })
+        }
+        None => None,
+    };
+    Ok(PollOverview {
+        id: poll.row.id.clone(),
+        title: poll.title_with_extent(),
+        phase: poll.phase(),
+        stages: tasks::count_stages(poll),
+        has_decided_nothing: poll.has_decided_nothing(),
+        turnout,
+    })
+}
+
+fn list_deadlines(facts: &EstateFacts<'_>, tasks: &[Task], proposals: &[&Proposal], now: Millis) -> Result<Vec<Deadline>> {
+    let open_duties = facts.duties.iter().map(|open_duty| {
+        let is_poll_duty = facts.polls.iter().any(|poll| poll.row.id == open_duty.subject);
+        (open_duty.duty, open_duty.due.value, is_poll_duty.then(|| open_duty.subject.clone()))
+    });
+    let issue_day = tasks.iter().filter(|task| task.area == Area::Issue).filter_map(|task| task.due).min();
+    let mut deadlines: Vec<Deadline> = open_duties
+        .chain(issue_day.map(|day| (Duty::AnswerIssue, day, None)))
+        .map(|(duty, day, poll)| Deadline { kind: DeadlineKind::Duty(duty), day, is_overdue: day < facts.today, poll })
+        .collect();
+    for poll in facts.polls {
+        deadlines.extend(find_next_poll_deadline(poll, now)?);
+    }
+    let last_day = proposals.iter().copied().filter_map(Proposal::last_day).min();
+    deadlines.extend(last_day.map(|day| Deadline { kind: DeadlineKind::TermProposal, day, is_overdue: false, poll: None }));
+    deadlines.sort_by_key(|deadline| deadline.day);
+    Ok(deadlines)
+}
+
+/// The poll's next scheduled date: the start or end of voting, or the end of a publication period. Other deadlines after the
+/// count are listed as duties.
+fn find_next_poll_deadline(poll: &Poll, now: Millis) -> Result<Option<Deadline>> {
+    // The end of a period is exclusive, usually midnight. Subtract 1 ms to get the period's last day.
+    let last_moment = tasks::backlogs::current_period_end(poll, now).map(|end| end.saturating_sub(1));
+    if let Some(day) = poll.find_expected_start(now) {
+        return Ok(Some(Deadline { kind: DeadlineKind::VotingBegins, day, is_overdue: false, poll: Some(poll.row.id.clone()) }));
+    }
+    let (kind, at) = match poll.phase() {
+        Phase::Announced => (DeadlineKind::VotingBegins, poll.course.announced().map(|announcement| announcement.opens)),
+        Phase::Open => (DeadlineKind::VotingEnds, last_moment),
+        Phase::RollPublished | Phase::CandidatesPublished | Phase::Published => (DeadlineKind::PublicationEnds, last_moment),
+        _ => return Ok(None),
+    };
+    let Some(at) = at else { return Ok(None) };
+    let is_overdue = at.saturating_add(OPENING_GRACE_MS) < now;
+    Ok(Some(Deadline { kind, day: polls::local_day(poll, at)?, is_overdue, poll: Some(poll.row.id.clone()) }))
+}

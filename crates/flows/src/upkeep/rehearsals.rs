@@ -1,0 +1,82 @@
+//! Rehearsals 彩排: a preparatory group tries out a whole vote with its own staff and the flats of its estate.
+//!
+//! A rehearsal is a separate community. Its owners are fictional, so it holds no owners' personal data. They all have the phone
+//! number of the person who started it, who therefore gets every code. Legal periods are waived automatically. Its name and poll
+//! titles have a prefix that marks them as a rehearsal, so every page, ballot and notice shows that the vote does not count. It
+//! is deleted after a week.
+
+use yepiao_election::time::DAY_MS;
+use yepiao_store::Millis;
+use yepiao_store::accounts::account;
+use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::accounts::membership::{self, Membership};
+use yepiao_store::upkeep::wipe;
+
+use crate::accounts::access::{self, CommunityAccess};
+use crate::accounts::audit::{self, Action};
+use crate::accounts::communities;
+use crate::accounts::join::PHONE_COLUMN;
+use crate::accounts::rehearsal::{MAX_STAFF, add_title_prefix};
+use crate::accounts::roles::Right;
+use crate::owners::rolls;
+use crate::{Context, Refusal, Result, StorageLocation};
+
+/// How long a rehearsal lasts, in milliseconds: a week.
+const LIFETIME_MS: Millis = 7 * DAY_MS;
+
+/// Begins a rehearsal of the caller's community, with the same staff.
+pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Community> {
+    let source = communities::get(ctx, access)?;
+    let version = rolls::lock_latest_version(ctx, &source.id)?.ok_or(Refusal::NoRoll)?;
+    if source.rehearsal_of.is_some() || community::rehearsal(ctx.conn, &source.id)?.is_some() {
+        return Err(Refusal::RehearsalRuns.into());
+    }
+    let (id, wipe_at) = (ctx.new_id(), Some(ctx.now.saturating_add(LIFETIME_MS)));
+    let (name, created_at) = (add_title_prefix(&source.name, communities::MAX_NAME_LEN), ctx.now);
+    let rehearsal = Community {
+        id,
+        version: 1,
+        name,
+        created_at,
+        group_formed_on: None,
+        rehearsal_of: Some(source.id.clone()),
+        wipe_at,
+        office_id: None,
+        ..source
+    };
+    community::add(ctx.conn, &rehearsal)?;
+    yepiao_store::accounts::audit::create_chain(ctx.conn, &rehearsal.id)?;
+    for colleague in membership::page(ctx.conn, access.community(), ("", ""), MAX_STAFF)? {
+        let member = Membership { community_id: rehearsal.id.clone(), version: 1, granted_at: ctx.now, ..colleague.membership };
+        membership::add(ctx.conn, &member)?;
+    }
+    let rehearsal_access = access::authorize(ctx, access.caller(), &rehearsal.id, Right::ImportRoll)?;
+    let caller_account = &access.caller().account;
+    let sealed_phone = account::by_id(ctx.conn, caller_account)?.and_then(|account| account.phone);
+    let phone = sealed_phone
+        .map(|sealed_phone| ctx.vault.open_text(StorageLocation(PHONE_COLUMN, caller_account), &sealed_phone))
+        .transpose()?;
+    rolls::copy_for_rehearsal(ctx, (access, &version), &rehearsal_access, phone.as_ref().map(|phone| phone.as_str()))?;
+    audit::record_in_community(ctx, access, Action::RehearsalBegun, &rehearsal.id, &[])?;
+    audit::record_in_community(ctx, &rehearsal_access, Action::CommunityFounded, &rehearsal.id, &[])?;
+    Ok(rehearsal)
+}
+
+/// Ends the caller's current rehearsal by deleting it.
+pub fn end(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<()> {
+    let rehearsal = communities::get(ctx, access)?;
+    delete(ctx, &rehearsal, Some(&access.caller().account))
+}
+
+pub fn list_expired(ctx: &mut Context<'_>) -> Result<Vec<Community>> {
+    Ok(community::expired_rehearsals(ctx.conn, ctx.now)?)
+}
+
+/// Deletes a rehearsal. Refused for a real community.
+pub fn delete(ctx: &mut Context<'_>, rehearsal: &Community, account: Option<&str>) -> Result<()> {
+    let Some(source_id) = &rehearsal.rehearsal_of else { return Err(Refusal::NoRehearsal.into()) };
+    if !wipe::delete_rehearsal(ctx.conn, &rehearsal.id)? {
+        return Ok(());
+    }
+    audit::record(ctx, source_id, account, Action::RehearsalEnded, &rehearsal.id, &[])
+}

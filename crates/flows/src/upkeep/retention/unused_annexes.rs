@@ -1,0 +1,28 @@
+//! Finds the annexes that are no longer referenced by any poll, named list, board entry or copy of something taken down.
+
+use std::collections::HashSet;
+
+use yepiao_election::time::DAY_MS;
+use yepiao_store::Millis;
+
+use crate::base::limits::UNUSED_ANNEX_DAYS;
+use crate::governance::take_downs::files;
+use crate::voting::annexes;
+use crate::{Context, Result};
+
+const UNUSED_ANNEX_LIFETIME_MS: Millis = UNUSED_ANNEX_DAYS * DAY_MS;
+
+/// Returns the ids of the annex files to delete: those that are older than [`UNUSED_ANNEX_DAYS`] and are not referenced.
+/// References from the polls and lists in `erased_ids` are ignored.
+pub(super) fn list(ctx: &mut Context<'_>, community: &str, erased_ids: &HashSet<String>) -> Result<Vec<String>> {
+    let mut unused_files = annexes::list_files(ctx, community)?;
+    unused_files.retain(|file| file.created_at.saturating_add(UNUSED_ANNEX_LIFETIME_MS) <= ctx.now);
+    if unused_files.is_empty() {
+        return Ok(Vec::new());
+    }
+    // In this order, a file that is taken down meanwhile is found in one of the two sets.
+    let named = files::list_named(ctx, community, erased_ids)?;
+    let kept = files::list_kept(ctx, community)?;
+    unused_files.retain(|file| !named.contains(&file.digest) && !kept.contains(&file.digest));
+    Ok(unused_files.into_iter().map(|file| file.id).collect())
+}

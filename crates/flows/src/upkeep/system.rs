@@ -1,0 +1,20 @@
+//! Operators' actions that concern the whole service.
+
+use yepiao_store::Millis;
+
+use crate::accounts::access::{self, Caller};
+use crate::accounts::audit::{self, Action};
+use crate::owners::sms_budget::{self, Share};
+use crate::{Context, Result};
+
+/// Logs that an operator sends a test message. The phone number is left out, because the log cannot be erased.
+pub fn record_test_message(ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
+    access::require_operator(caller)?;
+    audit::record(ctx, audit::SERVICE_CHAIN, Some(&caller.account), Action::MessageTried, &caller.account, &[])?;
+    sms_budget::spend(ctx, Share::Operator)
+}
+
+/// A test message that did not go out is not counted as sent.
+pub fn refund_test_message(ctx: &mut Context<'_>, spent_at: Millis) -> Result<()> {
+    sms_budget::refund(ctx, Share::Operator, spent_at)
+}

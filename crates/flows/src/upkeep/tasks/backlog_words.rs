@@ -1,0 +1,390 @@
+//! What the list of tasks says about the things that are counted, and where they are dealt with.
+
+use yepiao_election::language::Text;
+
+use crate::accounts::roles::Role;
+use crate::upkeep::tasks::backlogs::BacklogKind;
+use crate::upkeep::tasks::kind::TaskKind;
+use crate::upkeep::tasks::task::{Area, CALLERS, CHAIR, GROUP, SUPERVISOR, Screen, Stakes, TELLER, Task, Wording};
+
+const OVERSEERS: &[Role] = &[Role::Chair, Role::Member, Role::Supervisor];
+const DELIVERERS: &[Role] = &[Role::Chair, Role::Member, Role::Teller, Role::Canvasser];
+
+/// What a restore may have undone, and what to do about each.
+pub(super) const UNDONE_BY_RESTORE: [Text; 6] = [
+    [
+        "撤下过的内容又公开了，里面可能有个人信息，请马上重新撤下。",
+        "What was taken down is public again, perhaps with personal data. Take it down again at once.",
+    ],
+    [
+        "通知单：挂失的又能投票了，补发的不能用，请重新补发。",
+        "Slips: a lost one votes again, and its replacement does not. Replace it again.",
+    ],
+    [
+        "人员：移除的人又有了权限，请重新移除；改过密码的，请再改一次。",
+        "Roles: whoever was removed is back. Remove them again, and change changed passwords again.",
+    ],
+    [
+        "异议：“我没投过”和其他异议不见了，请通知业主重新提出。",
+        "Objections: “I did not vote” and others are gone. Ask owners to raise them again.",
+    ],
+    [
+        "信封、委托、作废的选票、业主登记、名册更正：请重新登记。",
+        "Envelopes, proxies, ballots taken out, claims, corrections of the roll: enter them again.",
+    ],
+    [
+        "纸上的答复、议事厅的答复、公告、业委会的会议和变动：请重新录入、发布。新的编号会跳过一段。",
+        "Answers on paper, replies to issues, notices, the committee's meetings and changes: enter them again. New numbers skip ahead.",
+    ],
+];
+
+/// The task for so many things of a kind. `None` for the kinds that the list breaks down into tasks of their own.
+pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> Option<Task> {
+    let task = |area, roles, stakes, wording| Task::new(TaskKind::Backlog(kind), area, roles, wording).with_stakes(stakes);
+    let task = match kind {
+        BacklogKind::IssuesOverdue
+        | BacklogKind::MembersInDoubt
+        | BacklogKind::ListsToClose
+        | BacklogKind::NextStep
+        | BacklogKind::OpeningBlocked
+        | BacklogKind::NoticesToWrite
+        | BacklogKind::NoticeDrafts
+        | BacklogKind::NoticesToPost => return None,
+        BacklogKind::ChairMissing => task(
+            Area::Estate,
+            SUPERVISOR,
+            Stakes::High,
+            Wording {
+                title: ["还没有负责人：请发出邀请", "Nobody leads this estate yet: invite a chair"],
+                hint: ["负责人带着大家办完整个表决", "The chair leads the group through the whole vote"],
+                button: ["去邀请", "Invite"],
+                screen: Screen::Estate("people"),
+            },
+        ),
+        BacklogKind::MemberMissing => task(
+            Area::Estate,
+            CHAIR,
+            Stakes::Usual,
+            Wording {
+                title: ["还没有同事加入：请邀请同事", "No colleague has joined yet: invite one"],
+                hint: ["每份报名要两个人审查", "Each nomination needs two reviews"],
+                button: ["去邀请", "Invite"],
+                screen: Screen::Estate("people"),
+            },
+        ),
+        BacklogKind::RollMissing => task(
+            Area::Roll,
+            GROUP,
+            Stakes::Usual,
+            Wording {
+                title: ["还没有业主名册：请导入 Excel", "There is no roll of owners yet: import the Excel file"],
+                hint: ["每套房一行：房号、面积和产权人", "One row for each flat: number, area and owners"],
+                button: ["去导入", "Import"],
+                screen: Screen::Estate("roll/import"),
+            },
+        ),
+        BacklogKind::Imports => task(
+            Area::Roll,
+            GROUP,
+            Stakes::Usual,
+            Wording {
+                title: ["{} 份名册导入到一半", "Roll imports not finished: {}"],
+                hint: ["核对完、采用以后，名册才算数", "A roll counts once it is checked and taken"],
+                button: ["去核对", "Continue"],
+                screen: Screen::Estate("roll/import"),
+            },
+        ),
+        BacklogKind::Claims => task(
+            Area::Roll,
+            GROUP,
+            Stakes::Usual,
+            Wording {
+                title: ["{} 份业主登记等待审核", "Claims of owners to decide: {}"],
+                hint: ["业主申请登记或更正名册", "Owners ask to be entered or corrected"],
+                button: ["去审核", "Decide"],
+                screen: Screen::Estate("claims"),
+            },
+        ),
+        BacklogKind::IssuesNew => task(
+            Area::Issue,
+            OVERSEERS,
+            Stakes::Usual,
+            Wording {
+                title: ["{} 个问题等待受理", "Issues to take up: {}"],
+                hint: ["定下由谁办、哪天答复", "Say who answers, and by when"],
+                button: ["去受理", "Take up"],
+                screen: Screen::Estate("issues"),
+            },
+        ),
+        BacklogKind::IssuesOpen => task(
+            Area::Issue,
+            OVERSEERS,
+            Stakes::Usual,
+            Wording {
+                title: ["{} 个问题正在办理", "Issues in hand: {}"],
+                hint: ["进展和答复都公开", "Progress and answer are public"],
+                button: ["去答复", "Answer"],
+                screen: Screen::Estate("issues"),
+            },
+        ),
+        BacklogKind::TermProposals => task(
+            Area::Term,
+            &[Role::Chair, Role::Supervisor],
+            Stakes::High,
+            Wording {
+                title: ["{} 项业委会的变动等您确认", "Changes of the committee to confirm: {}"],
+                hint: ["请核对是否属实；不属实的可以不同意", "Check that it is true; you can also turn it down"],
+                button: ["去确认", "Decide"],
+                screen: Screen::Estate("term"),
+            },
+        ),
+        BacklogKind::ManyLooks => task(
+            Area::Estate,
+            SUPERVISOR,
+            Stakes::Usual,
+            Wording {
+                title: ["{} 位工作人员一天之内多次查看别人的手机号", "Staff who looked at many phone numbers in one day: {}"],
+                hint: ["请问一问用途；7 天以后不再提醒", "Ask what for; this goes away after 7 days"],
+                button: ["去查看", "View"],
+                screen: Screen::Estate("people"),
+            },
+        ),
+        BacklogKind::AccountsOutlived => task(
+            Area::Estate,
+            SUPERVISOR,
+            Stakes::Usual,
+            Wording {
+                title: ["{} 个账号任期已满，仍然能查看业主的资料", "Accounts that outlived their term: {}"],
+                hint: ["请办理交接，或者撤销他们的身份", "Hand the desk over, or have their roles removed"],
+                button: ["去查看", "View"],
+                screen: Screen::Estate("people"),
+            },
+        ),
+        BacklogKind::ListComments => task(
+            Area::List,
+            GROUP,
+            Stakes::Usual,
+            Wording {
+                title: ["{} 条草案意见等待答复", "Comments on a draft to answer: {}"],
+                hint: ["意见和答复会公开，不写姓名", "Both are published, without names"],
+                button: ["去答复", "Answer"],
+                screen: Screen::Estate("lists"),
+            },
+        ),
+        BacklogKind::PollMissing => task(
+            Area::Poll,
+            CHAIR,
+            Stakes::Usual,
+            Wording {
+                title: ["还没有表决：请新建业主大会", "There is no vote yet: begin an assembly"],
+                hint: [
+                    "有现成的事项可用，公告以前都可以改",
+                    "Questions are suggested, and can be changed until the announcement",
+                ],
+                button: ["去新建", "Begin"],
+                screen: Screen::Estate("polls/new"),
+            },
+        ),
+        BacklogKind::Objections => task(
+            Area::Poll,
+            GROUP,
+            Stakes::High,
+            Wording {
+                title: ["{} 条异议等待答复", "Objections to answer: {}"],
+                hint: ["答复会公开", "The answer will be published"],
+                button: ["去答复", "Answer"],
+                screen: Screen::Poll("objections"),
+            },
+        ),
+        BacklogKind::Nominations => task(
+            Area::Poll,
+            GROUP,
+            Stakes::High,
+            Wording {
+                title: ["{} 份报名等待审查", "Nominations to review: {}"],
+                hint: ["每份要两个人审查", "Each needs two reviews"],
+                button: ["去审查", "Review"],
+                screen: Screen::Poll("nominations"),
+            },
+        ),
+        BacklogKind::Deliveries => task(
+            Area::Poll,
+            CALLERS,
+            Stakes::High,
+            Wording {
+                title: ["给 {} 户送投票通知单", "Homes that still need their slip: {}"],
+                hint: ["业主要凭它投票。先打印，再送上门", "Owners need it to vote. Print the slips, then deliver them"],
+                button: ["去安排", "Arrange"],
+                screen: Screen::Poll("deliveries"),
+            },
+        ),
+        BacklogKind::VoterRequests => task(
+            Area::Poll,
+            DELIVERERS,
+            Stakes::High,
+            Wording {
+                title: ["{} 户要纸质选票或新的通知单", "Requests for a paper ballot or a new slip: {}"],
+                hint: [
+                    "业主在手机上申请的。答应业主的时间，写在每个申请上",
+                    "They asked on their phones. Each request shows the time that was promised",
+                ],
+                button: ["去安排", "Arrange"],
+                screen: Screen::Poll("requests"),
+            },
+        ),
+        BacklogKind::HouseholdRequests => task(
+            Area::Poll,
+            DELIVERERS,
+            Stakes::High,
+            Wording {
+                title: ["{} 户要纸质选票或要人帮忙", "Homes that ask for a paper ballot or for help: {}"],
+                hint: ["业主在工作人员上门时提出的", "They asked at the door"],
+                button: ["去安排", "Arrange"],
+                screen: Screen::Poll("deliveries"),
+            },
+        ),
+        BacklogKind::Envelopes => task(
+            Area::Poll,
+            TELLER,
+            Stakes::Vote,
+            Wording {
+                title: ["登记完票箱里的信封，再登记开箱", "Record the envelopes in the boxes, then the opening"],
+                hint: ["登记开箱以后才能计票", "The count waits for that"],
+                button: ["去登记", "Record"],
+                screen: Screen::Poll("envelopes"),
+            },
+        ),
+        BacklogKind::PaperCount => task(
+            Area::Poll,
+            TELLER,
+            Stakes::Vote,
+            Wording {
+                title: ["纸质选票等您计票", "Paper ballots wait for your count"],
+                hint: ["两位计票人各数一遍", "Two tellers count separately"],
+                button: ["去清点", "Count"],
+                screen: Screen::Poll("count"),
+            },
+        ),
+        BacklogKind::PaperSeal => task(
+            Area::Poll,
+            TELLER,
+            Stakes::Vote,
+            Wording {
+                title: ["计票单等您封存", "The count sheet waits to be sealed"],
+                hint: ["两人的数字已经一致", "Both counts agree"],
+                button: ["去封存", "Seal"],
+                screen: Screen::Poll("count"),
+            },
+        ),
+        BacklogKind::FailedMessages => task(
+            Area::Estate,
+            CHAIR,
+            Stakes::Nothing,
+            Wording {
+                title: ["{} 条短信没有送到", "Messages that failed: {}"],
+                hint: ["最近 7 天的，请看原因", "In the last 7 days; see why"],
+                button: ["去查看", "View"],
+                screen: Screen::Estate("messages"),
+            },
+        ),
+        BacklogKind::SmsOut => task(
+            Area::Estate,
+            CHAIR,
+            Stakes::Vote,
+            Wording {
+                title: ["系统的短信出了故障：业主可能收不到验证码", "The service's SMS are out: owners may get no codes"],
+                hint: [
+                    "请马上告诉系统管理员。这段时间请安排工作人员当面确认，或者用纸质选票",
+                    "Tell the operator now. Meanwhile confirm voters in person, or use paper",
+                ],
+                button: ["去查看", "View"],
+                screen: Screen::Estate("messages"),
+            },
+        ),
+        BacklogKind::SmsSignature => task(
+            Area::Estate,
+            CHAIR,
+            Stakes::High,
+            Wording {
+                title: [
+                    "短信签名的报备还没有办好：投票时业主可能收不到验证码",
+                    "The SMS signature is not filed: voters may get no codes",
+                ],
+                hint: [
+                    "请今天就告诉系统管理员，报备要 5 到 10 个工作日",
+                    "Tell the operator today: filing takes 5 to 10 working days",
+                ],
+                button: ["去查看", "View"],
+                screen: Screen::Estate("messages"),
+            },
+        ),
+        BacklogKind::Restored => task(
+            Area::Estate,
+            &[Role::Chair, Role::Supervisor],
+            Stakes::Vote,
+            Wording {
+                title: [
+                    "服务器从备份恢复过：有些事要重办",
+                    "The service came back from a backup: some things have to be done again",
+                ],
+                hint: ["最后办的几件事可能没有保存下来", "What was done last may be undone"],
+                button: ["去核对", "Check"],
+                screen: Screen::Estate("people"),
+            },
+        ),
+        BacklogKind::LogUnconfirmed => task(
+            Area::Poll,
+            CHAIR,
+            Stakes::Vote,
+            Wording {
+                title: [
+                    "服务器出过故障：现在不能投票，也不能登记信封",
+                    "After a failure of the server, no vote and no envelope can be entered",
+                ],
+                hint: [
+                    "请联系运营方，把最新的防改码或业主的回执交给他们核对。收到的信封先保管好，记下时间",
+                    "Give the operator the latest checkpoint or owners' receipts. Keep the envelopes that come, and note their time",
+                ],
+                button: ["去查看", "View"],
+                screen: Screen::Poll(""),
+            },
+        ),
+        BacklogKind::Erasures => task(
+            Area::Estate,
+            OVERSEERS,
+            Stakes::Nothing,
+            Wording {
+                title: ["{} 项资料保存期满，即将删除", "Items of personal data that will be erased: {}"],
+                hint: [
+                    "删除以后不能恢复；有诉讼或投诉的，请暂停删除",
+                    "This cannot be undone; put it on hold if there is a dispute",
+                ],
+                button: ["去查看", "View"],
+                screen: Screen::Estate("retention"),
+            },
+        ),
+        BacklogKind::ErasureHeld => task(
+            Area::Estate,
+            OVERSEERS,
+            Stakes::Nothing,
+            Wording {
+                title: ["因为争议，到期的资料暂停删除", "Erasure is on hold because of a dispute"],
+                hint: ["争议结束以后请恢复", "Lift the hold when it is over"],
+                button: ["去查看", "View"],
+                screen: Screen::Estate("retention"),
+            },
+        ),
+        BacklogKind::RunOff => task(
+            Area::Poll,
+            CHAIR,
+            Stakes::High,
+            Wording {
+                title: ["没有方案得到足够的同意：可以进行第二轮表决", "No offer has the majority: there can be a run-off"],
+                hint: ["在得票领先的方案中再选一次", "Owners choose again among the leading offers"],
+                button: ["去发起第二轮", "Begin the run-off"],
+                screen: Screen::Poll("result"),
+            },
+        ),
+    };
+    Some(task.with_count(count))
+}

@@ -1,0 +1,429 @@
+//! Counts what waits for a member of the staff in an estate and in its polls.
+//!
+//! A street office may ask this for 200 estates at once, so it uses only database counts and loads no roll or package.
+
+use yepiao_assembly::course::{LegalPeriod, Phase};
+use yepiao_assembly::duties::Law;
+use yepiao_assembly::plan::Stage;
+use yepiao_election::time::DAY_MS;
+use yepiao_store::accounts::community::Community;
+use yepiao_store::accounts::membership;
+use yepiao_store::governance::named_list;
+use yepiao_store::upkeep::{erasure, task};
+use yepiao_store::voting::{paper, poll, restoration, slip_delivery};
+use yepiao_store::{Millis, text_enum};
+
+use crate::accounts::access::{self, Caller, CommunityAccess};
+use crate::accounts::roles::{Right, Role};
+use crate::accounts::{committee, communities, warnings};
+use crate::base::law;
+use crate::governance::duties::{self, OpenDuty};
+use crate::owners::{rolls, sms_health};
+use crate::upkeep::retention;
+use crate::voting::casting::requests;
+use crate::voting::doors::{register, visits};
+use crate::voting::notices::{self, PostingStatus, RequiredNotice};
+use crate::voting::paper::offline;
+use crate::voting::polls::{self, Poll};
+use crate::voting::{ties, timeline};
+use crate::{Context, Explanation, Refusal, Result};
+
+/// Maximum number of polls per community.
+const MAX_POLLS_PER_COMMUNITY: i64 = 200;
+/// How long a failed message is shown as a task, in milliseconds.
+const FAILED_MESSAGE_TTL_MS: Millis = 7 * DAY_MS;
+/// How long after a restore the chair is asked to check what was lost, in milliseconds.
+const RESTORE_TASK_TTL_MS: Millis = 7 * DAY_MS;
+
+text_enum! {
+    pub enum BacklogKind {
+        /// Nobody leads the preparatory group yet.
+        ChairMissing,
+        /// The chair is the only member of the preparatory group, but each nomination must be reviewed by two people.
+        MemberMissing,
+        /// There is no roll yet.
+        RollMissing,
+        /// There are roll imports to complete.
+        Imports,
+        /// Owners' claims are waiting for a decision.
+        Claims,
+        /// New issues, or objections to named lists, are waiting for staff to accept them.
+        IssuesNew,
+        /// Issues are being handled and are not closed yet.
+        IssuesOpen,
+        /// Some new or open issues are past their reply deadline.
+        IssuesOverdue,
+        /// A committee member is no longer on the roll. Staff must confirm whether the member has sold their flat.
+        MembersInDoubt,
+        /// Changes of the committee are waiting for the caller to confirm them.
+        TermProposals,
+        /// Accounts have looked at many people's phone numbers in one day.
+        ManyLooks,
+        /// Accounts still have the role of chair or member, although their term has ended.
+        AccountsOutlived,
+        /// Comments on a draft are waiting for an answer.
+        ListComments,
+        /// Named lists are past their deadline and must be closed.
+        ListsToClose,
+        /// There is no poll yet.
+        PollMissing,
+        /// The next step of a poll has to be started.
+        NextStep,
+        /// Objections are waiting for an answer.
+        Objections,
+        /// There are nominations to review.
+        Nominations,
+        /// The voting will not start on time, because a preparation step is missing.
+        OpeningBlocked,
+        /// Some notices are due but not yet written.
+        NoticesToWrite,
+        /// There are draft notices to finalize.
+        NoticeDrafts,
+        /// Frozen notices have to be printed, posted and photographed.
+        NoticesToPost,
+        /// There are slips to deliver.
+        Deliveries,
+        /// Owners are waiting for a paper ballot or a new slip that they requested.
+        VoterRequests,
+        /// During home visits, owners asked for a paper ballot or for help with voting.
+        HouseholdRequests = "door_wishes",
+        /// Envelopes in the ballot boxes must be entered before the count.
+        Envelopes,
+        /// Paper ballots have to be counted.
+        PaperCount,
+        /// The count sheet of the paper ballots has to be sealed.
+        PaperSeal,
+        /// Some messages could not be sent.
+        FailedMessages,
+        /// One-time codes may not arrive, in the whole service.
+        SmsOut,
+        /// The signature of the SMS is not filed with all carriers, and the community has a poll.
+        SmsSignature,
+        /// The database was restored from a backup, so the work done after that backup may have to be repeated.
+        Restored,
+        /// After a restore, the log accepts no entries until the operator has confirmed it.
+        LogUnconfirmed = "log_waits",
+        /// Personal data are scheduled for erasure.
+        Erasures,
+        /// Erasure is on hold. The hold must be lifted when the dispute ends.
+        ErasureHeld,
+        /// No offer won a majority, so a run-off poll can be created.
+        RunOff,
+    }
+}
+
+/// The things of one kind that wait.
+#[derive(Debug)]
+pub struct Backlog {
+    pub kind: BacklogKind,
+    /// Number of pending items.
+    pub count: i64,
+    /// The time since which the oldest item has been waiting.
+    pub oldest_at: Option<Millis>,
+    /// The task's deadline: when the first erasure is due, or until when envelopes can be entered.
+    pub due: Option<Millis>,
+}
+
+pub struct PollBacklogs {
+    pub poll: Poll,
+    /// When the current legal period or the nomination period ends.
+    pub until: Option<Millis>,
+    /// What prevents the voting from beginning at its announced time, with explanations for this poll.
+    pub opening_blockers: Vec<(Refusal, Option<Explanation>)>,
+    pub tasks: Vec<Backlog>,
+    /// The caller's roles in this poll.
+    pub(super) access: CommunityAccess,
+    /// Empty if the caller posts no notices.
+    pub(super) required_notices: Vec<RequiredNotice>,
+    pub(super) duties: Vec<OpenDuty>,
+}
+
+pub struct EstateBacklogs {
+    pub community: Community,
+    /// The preparatory group's deadline for holding the first assembly.
+    pub group_deadline: Option<jiff::civil::Date>,
+    /// The proposed schedule of the first poll; empty once a poll exists.
+    pub plan: Vec<Stage>,
+    /// The caller's roles in this community.
+    pub roles: Vec<Role>,
+    /// Whether the caller supervises this community as a staff member of an office.
+    pub is_office_staff: bool,
+    /// What the caller and their roles are called.
+    pub titles: committee::Titles,
+    /// The open tasks that belong to no poll.
+    pub tasks: Vec<Backlog>,
+    /// The open legal duties, earliest deadline first.
+    pub duties: Vec<OpenDuty>,
+    /// The active polls, oldest first.
+    pub polls: Vec<PollBacklogs>,
+}
+
+/// Collects tasks, and skips those with a count of zero.
+#[derive(Default)]
+struct Collector(Vec<Backlog>);
+
+impl Collector {
+    fn add(&mut self, kind: BacklogKind, (count, oldest): task::Backlog) {
+        if count > 0 {
+            self.0.push(Backlog { kind, count, oldest_at: oldest, due: None });
+        }
+    }
+}
+
+/// Whose work is counted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Reach {
+    /// Only what the caller may do.
+    Own,
+    /// Also the work of the chair and the members.
+    Estate,
+}
+
+impl Reach {
+    fn covers(self, access: &CommunityAccess, right: Right) -> bool {
+        self == Self::Estate || access.has_right(right)
+    }
+}
+
+/// Counts what waits for the caller in each of these communities.
+pub fn list(ctx: &mut Context<'_>, caller: &Caller, estates: Vec<Community>) -> Result<Vec<EstateBacklogs>> {
+    let (mut result, outage) = (Vec::new(), sms_health::read_outage(ctx)?);
+    for community in estates {
+        let access = access::authorize(ctx, caller, &community.id, Right::See)?;
+        result.push(load_estate(ctx, &access, community, &outage, Reach::Own)?);
+    }
+    Ok(result)
+}
+
+pub(super) fn load_estate(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    community: Community,
+    outage: &sms_health::Outage,
+    reach: Reach,
+) -> Result<EstateBacklogs> {
+    let roles = access.roles().to_vec();
+    let ids = task::active_poll_ids(ctx.conn, &community.id, MAX_POLLS_PER_COMMUNITY)?;
+    let all_polls = poll::page(ctx.conn, &community.id, false, (0, ""), MAX_POLLS_PER_COMMUNITY)?;
+    // After a community has filed a poll, starting another one is optional.
+    let has_filed = all_polls.iter().any(|row| row.state == Phase::Filed);
+    let mut tasks = count_community_backlogs(ctx, access, reach, ids.is_empty() && !has_filed)?;
+    // Some texts only a supervisor can take down again.
+    if access.has_right(Right::Conduct) || roles.contains(&Role::Supervisor) {
+        tasks.extend(find_restore_task(ctx, &community)?);
+    }
+    if access.has_right(Right::Conduct) {
+        // They have no time, because that would tell when somebody asked for a code.
+        let sms_tasks = [
+            (BacklogKind::SmsOut, outage.stops_any_code()),
+            (BacklogKind::SmsSignature, outage.is_signature_unfiled && !ids.is_empty()),
+        ];
+        let open_kinds = sms_tasks.into_iter().filter_map(|(kind, is_open)| is_open.then_some(kind));
+        tasks.splice(..0, open_kinds.map(|kind| Backlog { kind, count: 1, oldest_at: None, due: None }));
+    }
+    // An operator does not see the polls of an estate in which they have no role.
+    let ids = if roles.is_empty() { Vec::new() } else { ids };
+    let law = law::of_community(&community)?;
+    let polls: Vec<PollBacklogs> = ids.iter().map(|id| load_poll(ctx, access, (law, reach), id)).collect::<Result<_, _>>()?;
+    let duties = duties::list_open_duties(ctx, access, &community, polls.iter().flat_map(|poll| poll.duties.clone()).collect())?;
+    let group_deadline = communities::group_deadline(&community)?;
+    let plan = if all_polls.is_empty() { polls::plan_first_assembly(ctx, &community)? } else { Vec::new() };
+    let (is_office_staff, titles) = (access.is_office_staff(), committee::load_titles(ctx, access)?);
+    Ok(EstateBacklogs { community, group_deadline, plan, roles, is_office_staff, titles, tasks, duties, polls })
+}
+
+fn count_community_backlogs(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    reach: Reach,
+    needs_poll: bool,
+) -> Result<Vec<Backlog>> {
+    let (community, mut tasks) = (access.community(), Collector::default());
+    let one_task_if = |is_missing: bool| (i64::from(is_missing), None);
+    if access.caller().is_operator || access.is_office_staff() {
+        let chair_count = membership::count(ctx.conn, community, Role::Chair)?;
+        tasks.add(BacklogKind::ChairMissing, one_task_if(chair_count == 0));
+    }
+    if reach.covers(access, Right::ImportRoll) {
+        let (imports, roll) = (task::import_backlog(ctx.conn, community)?, rolls::latest(ctx, community)?);
+        tasks.add(BacklogKind::RollMissing, one_task_if(imports.0 == 0 && roll.is_none()));
+        tasks.add(BacklogKind::Imports, imports);
+    }
+    if reach.covers(access, Right::DecideClaims) {
+        tasks.add(BacklogKind::Claims, task::claim_backlog(ctx.conn, community)?);
+    }
+    // A member whose recall is public would be refused all of these.
+    let is_about_roll =
+        |task: &Backlog| matches!(task.kind, BacklogKind::RollMissing | BacklogKind::Imports | BacklogKind::Claims);
+    if tasks.0.iter().any(is_about_roll) && committee::guards::is_under_recall(ctx, community, &access.caller().account)? {
+        tasks.0.retain(|task| !is_about_roll(task));
+    }
+    if access.has_right(Right::HandleIssues) {
+        let [new_issues, open_issues, overdue_issues] = crate::governance::issues::load_backlogs(ctx, community)?;
+        tasks.add(BacklogKind::IssuesOverdue, overdue_issues);
+        tasks.add(BacklogKind::IssuesNew, new_issues);
+        tasks.add(BacklogKind::IssuesOpen, open_issues);
+    }
+    let keeps_term = access.has_right(Right::KeepTerm);
+    let current_term = if keeps_term || access.caller().is_operator { committee::find_current(ctx, community)? } else { None };
+    if let Some(stored_term) = &current_term {
+        let proposals = crate::governance::terms::list_open_proposals(ctx, access, stored_term)?;
+        tasks.add(BacklogKind::TermProposals, (i64::try_from(proposals.iter().filter(|open| open.may_confirm).count())?, None));
+        let doubt_count = stored_term.term.members.iter().filter(|member| keeps_term && member.is_in_doubt()).count();
+        tasks.add(BacklogKind::MembersInDoubt, (i64::try_from(doubt_count)?, None));
+    }
+    if access.roles().contains(&Role::Supervisor) {
+        let warnings::Warnings { many_looks, outlived } = warnings::load(ctx, access)?;
+        tasks
+            .add(BacklogKind::ManyLooks, (i64::try_from(many_looks.len())?, many_looks.iter().map(|looks| looks.began_at).min()));
+        tasks.add(BacklogKind::AccountsOutlived, (i64::try_from(outlived.len())?, None));
+    }
+    if reach.covers(access, Right::Prepare) {
+        tasks.add(BacklogKind::ListComments, named_list::load_comment_backlog(ctx.conn, community)?);
+        tasks.add(BacklogKind::ListsToClose, named_list::load_overdue_backlog(ctx.conn, community, ctx.now)?);
+    }
+    if reach.covers(access, Right::Conduct) {
+        tasks.add(BacklogKind::MemberMissing, one_task_if(current_term.is_none() && lacks_colleague(ctx, community)?));
+        tasks.add(BacklogKind::PollMissing, one_task_if(needs_poll && current_term.is_none()));
+    }
+    if access.has_right(Right::SeeMessages) && access.has_right(Right::TryMessages) {
+        let cutoff = ctx.now.saturating_sub(FAILED_MESSAGE_TTL_MS);
+        tasks.add(BacklogKind::FailedMessages, task::failed_message_backlog(ctx.conn, community, cutoff)?);
+    }
+    if access.has_right(Right::SeeErasures) {
+        let upcoming_erasures = retention::erasure::list_upcoming_erasures(ctx, access)?;
+        let count = upcoming_erasures.iter().map(|entry| entry.count).fold(0, i64::saturating_add);
+        tasks.0.extend(upcoming_erasures.first().map(|next_erasure| Backlog {
+            kind: BacklogKind::Erasures,
+            count,
+            oldest_at: None,
+            due: Some(next_erasure.due_at),
+        }));
+        let held_since = erasure::find_hold(ctx.conn, community)?.map(|hold| hold.placed_at);
+        tasks.add(BacklogKind::ErasureHeld, (i64::from(held_since.is_some()), held_since));
+    }
+    Ok(tasks.0)
+}
+
+/// Returns the task that is shown after a restore from a backup. Changes made after its `oldest_at` may have been lost.
+fn find_restore_task(ctx: &mut Context<'_>, community: &Community) -> Result<Option<Backlog>> {
+    let latest_restoration = restoration::latest(ctx.conn)?;
+    let recent_restoration =
+        latest_restoration.filter(|row| row.cleared_at.is_none_or(|at| ctx.now.saturating_sub(at) < RESTORE_TASK_TTL_MS));
+    let since = recent_restoration.and_then(|row| row.kept_until).filter(|since| community.created_at <= *since);
+    Ok(since.map(|since| Backlog { kind: BacklogKind::Restored, count: 1, oldest_at: Some(since), due: None }))
+}
+
+fn load_poll(ctx: &mut Context<'_>, access: &CommunityAccess, (law, reach): (&Law, Reach), id: &str) -> Result<PollBacklogs> {
+    let poll_access = access.restrict_to_poll(ctx, id)?;
+    let access = &poll_access;
+    let roles = access.roles();
+    let poll = polls::load(ctx, access, id)?;
+    let mut tasks = Collector::default();
+    if reach.covers(access, Right::Conduct) {
+        tasks.add(BacklogKind::NextStep, (1, None));
+        tasks.add(BacklogKind::RunOff, (i64::from(ties::awaits_run_off(ctx, &poll)?), None));
+        tasks.add(BacklogKind::LogUnconfirmed, (i64::from(restoration::awaits_checkpoint(ctx.conn, id)?), None));
+    }
+    let explain = |refusal: Refusal| match refusal {
+        Refusal::Course(course) => (refusal, polls::explanation(&poll, course)),
+        _ => (refusal, None),
+    };
+    let opening_blockers: Vec<_> = timeline::list_opening_blockers(ctx, &poll)?.into_iter().map(explain).collect();
+    if access.has_right(Right::Conduct) {
+        tasks.add(BacklogKind::OpeningBlocked, (i64::try_from(opening_blockers.len()).unwrap_or(i64::MAX), None));
+    }
+    if reach.covers(access, Right::AnswerObjections) {
+        tasks.add(BacklogKind::Objections, task::objection_backlog(ctx.conn, id)?);
+    }
+    if reach.covers(access, Right::ReviewNominations) && poll.phase() == Phase::Nominating {
+        tasks.add(BacklogKind::Nominations, task::nomination_backlog(ctx.conn, id)?);
+    }
+    let required_notices =
+        if access.has_right(Right::PostNotices) { notices::list_required_notices(ctx, &poll)? } else { Vec::new() };
+    let count = |predicate: fn(&PostingStatus) -> bool| {
+        i64::try_from(required_notices.iter().filter(|required_notice| predicate(&required_notice.status)).count())
+            .unwrap_or(i64::MAX)
+    };
+    if access.has_right(Right::Prepare) {
+        tasks.add(BacklogKind::NoticesToWrite, (count(|status| *status == PostingStatus::Unwritten), None));
+        tasks.add(BacklogKind::NoticeDrafts, task::draft_notice_backlog(ctx.conn, id)?);
+    }
+    if access.has_right(Right::PostNotices) {
+        let (unposted_count, oldest) = task::unposted_notice_backlog(ctx.conn, id)?;
+        let partly_posted_count = count(|status| matches!(status, PostingStatus::Unposted { has_photos: true, .. }));
+        tasks.add(BacklogKind::NoticesToPost, (unposted_count.saturating_add(partly_posted_count), oldest));
+    }
+    if roles.contains(&Role::Canvasser) {
+        tasks.add(BacklogKind::Deliveries, (count_undelivered_slips(ctx, access, &poll)?, None));
+    }
+    if access.has_right(Right::DeliverSlips) {
+        let pending_requests = requests::list(ctx, access, &poll)?;
+        let oldest = pending_requests.iter().map(|request| request.requested_at).min();
+        tasks.add(BacklogKind::VoterRequests, (i64::try_from(pending_requests.len()).unwrap_or(i64::MAX), oldest));
+    }
+    if access.has_right(Right::DeliverSlips) && matches!(poll.phase(), Phase::Announced | Phase::Open) {
+        let request_times = visits::pending_request_times(ctx, access, id)?;
+        tasks.add(
+            BacklogKind::HouseholdRequests,
+            (i64::try_from(request_times.len()).unwrap_or(i64::MAX), request_times.into_iter().min()),
+        );
+    }
+    if roles.contains(&Role::Teller) && poll.phase() == Phase::Closed {
+        tasks.0.extend(next_teller_task(ctx, access, &poll)?);
+    }
+    let nomination_end = polls::find_nomination_end(ctx, &poll)?.filter(|end| *end > ctx.now);
+    let until = current_period_end(&poll, ctx.now).or(nomination_end);
+    let duties = duties::list_poll_duties(law, &poll)?;
+    Ok(PollBacklogs { poll, until, opening_blockers, tasks: tasks.0, access: poll_access, required_notices, duties })
+}
+
+/// When the current state's legal period ends. `None` if it has ended, or if the rule set has no holidays for that year.
+pub(crate) fn current_period_end(poll: &Poll, now: Millis) -> Option<Millis> {
+    // Periods overlap: the filing period begins with the count, and ends after the result's publication period.
+    let period = match poll.phase() {
+        Phase::RollPublished => LegalPeriod::Roll,
+        Phase::CandidatesPublished => LegalPeriod::Candidates,
+        Phase::Announced => LegalPeriod::Notice,
+        Phase::Open => LegalPeriod::VoteWindow,
+        Phase::Counted => LegalPeriod::ResultPublish,
+        Phase::Published => LegalPeriod::ResultComment,
+        Phase::Final if poll.has_decided_nothing() => return None,
+        Phase::Final => LegalPeriod::Filing,
+        Phase::Draft | Phase::Nominating | Phase::Closed | Phase::Filed | Phase::Cancelled => return None,
+    };
+    let dates = poll.timetable().into_iter().find(|dates| dates.period == period && dates.began <= now)?;
+    dates.ends.ok().map(|(_, end)| end).filter(|end| *end > now)
+}
+
+/// Number of homes in the caller's buildings that still need their slip.
+fn count_undelivered_slips(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<i64> {
+    let id = poll.row.id.as_str();
+    if !matches!(poll.phase(), Phase::Announced | Phase::Open) || !slip_delivery::has_slips(ctx.conn, id)? {
+        return Ok(0);
+    }
+    Ok(i64::try_from(register::count_unreached_voters(ctx, poll, access.allowed_buildings())?)?)
+}
+
+/// A teller's next task after the voting: enter the envelopes from the boxes, then count, then seal the sheet.
+fn next_teller_task(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Option<Backlog>> {
+    let (id, account) = (poll.row.id.as_str(), access.caller().account.as_str());
+    if !access.is_appointed(ctx, id, &[Role::Teller])? {
+        return Ok(None);
+    }
+    let envelope_deadline = offline::envelope_deadline(ctx, poll)?;
+    let (kind, is_pending) = match paper::find_count(ctx.conn, id)? {
+        _ if envelope_deadline.is_some() => (BacklogKind::Envelopes, true),
+        Some(count) if count.agreed => (BacklogKind::PaperSeal, count.sealed_at.is_none()),
+        count => {
+            let tallies = paper::tallies(ctx.conn, id, count.map_or(1, |count| count.round))?;
+            (BacklogKind::PaperCount, paper::count(ctx.conn, id)? > 0 && tallies.iter().all(|tally| tally.account_id != account))
+        }
+    };
+    Ok(is_pending.then_some(Backlog { kind, count: 1, oldest_at: None, due: envelope_deadline }))
+}
+
+/// Whether a chair is alone at the desk, where some acts take two.
+pub(super) fn lacks_colleague(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+    Ok(membership::count(ctx.conn, community, Role::Chair)? < 2 && membership::count(ctx.conn, community, Role::Member)? == 0)
+}

@@ -1,0 +1,86 @@
+//! What follows when a poll is cancelled that the owners knew of: its notices still hang, and its slips are in their homes.
+
+use std::collections::HashSet;
+
+use yepiao_election::time::DAY_MS;
+use yepiao_store::Millis;
+use yepiao_store::accounts::community::Community;
+use yepiao_store::upkeep::task::{self as rows, Cancellation};
+
+use crate::upkeep::tasks::BacklogKind;
+use crate::upkeep::tasks::board_notices::list_notices;
+use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::{CommunityAccess, Context, Result};
+
+/// How long a cancellation causes tasks, in days. The staff may have told the owners on paper, which no data show.
+const FOLLOW_UP_DAYS: i64 = 14;
+const FOLLOW_UP_MS: Millis = FOLLOW_UP_DAYS * DAY_MS;
+const NOTICE_WORD: &str = "取消";
+
+const POST_CANCELLATION: Template = Template {
+    kind: TaskKind::Errand(Errand::PostCancellation),
+    area: Area::Board,
+    roles: GROUP,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["告诉业主：《{}》已经取消", "Tell the owners that {} is cancelled"],
+        hint: [
+            "通知已经写好；发布以后打印，贴在原来的公告旁边",
+            "The notice is drafted. Post it, and hang it beside the earlier ones",
+        ],
+        button: ["去发布", "Post"],
+        screen: Screen::Estate("board/new?cancelled=ID"),
+    },
+};
+
+const BEGIN_AGAIN: Template = Template {
+    kind: TaskKind::Backlog(BacklogKind::PollMissing),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["上一次表决已经取消：请重新发起", "The last vote was cancelled: begin again"],
+        hint: ["原来的事项不用重写", "Its questions need not be written again"],
+        button: ["去重新发起", "Begin again"],
+        screen: Screen::Poll(""),
+    },
+};
+
+/// The cancellations that still cause tasks, oldest first.
+pub(super) fn list_recent(ctx: &mut Context<'_>, community: &Community) -> Result<Vec<Cancellation>> {
+    // No owner has heard of a rehearsal.
+    if community.rehearsal_of.is_some() {
+        return Ok(Vec::new());
+    }
+    Ok(rows::list_public_cancellations(ctx.conn, &community.id, ctx.now.saturating_sub(FOLLOW_UP_MS))?)
+}
+
+/// An estate that has no poll left is led to the cancelled one, whose texts a new one can take.
+pub(super) fn describe_new_attempt(cancellation: &Cancellation) -> Task {
+    Task { poll: Some(cancellation.poll.clone()), ..BEGIN_AGAIN.build() }
+}
+
+/// A task for each cancellation of which no later entry of the board tells.
+pub(super) fn list_notice_tasks(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    cancellations: &[Cancellation],
+) -> Result<Vec<Task>> {
+    let Some(oldest) = cancellations.first() else { return Ok(Vec::new()) };
+    let notices = list_notices(ctx, access.community(), oldest.at, NOTICE_WORD)?;
+    // One notice can name several polls. But two polls with the same title take two notices.
+    let (mut counted, mut tasks) = (HashSet::new(), Vec::new());
+    for Cancellation { poll, title, at } in cancellations {
+        let mut own = notices.iter().filter(|notice| notice.posted_at >= *at && notice.names_poll(title));
+        if !own.any(|notice| counted.insert((notice.number, title))) {
+            let task = POST_CANCELLATION.build().with_name(title).with_subject(poll);
+            let details = vec![[
+                format!("取消满 {FOLLOW_UP_DAYS} 天以后不再提醒，请尽早办。"),
+                format!("This reminder ends {FOLLOW_UP_DAYS} days after the cancellation, so do it soon."),
+            ]];
+            tasks.push(Task { poll: Some(poll.clone()), details, ..task }.offer_to(access.roles()));
+        }
+    }
+    Ok(tasks)
+}

@@ -1,0 +1,49 @@
+//! Days as the list of tasks counts and names them.
+
+use jiff::civil::Date;
+use yepiao_election::language::Text;
+use yepiao_election::rules::{Calendar, Period};
+
+/// Negative if `to` comes first.
+pub(super) fn count_days(from: Date, to: Date) -> i64 {
+    to.duration_since(from).as_hours().div_euclid(24)
+}
+
+/// The year is named only if it is not this year.
+pub(super) fn name_day(day: Date, today: Date) -> Text<String> {
+    let (zh, en) = (format!("{}月{}日", day.month(), day.day()), format!("{} {}", day.day(), day.strftime("%b")));
+    if day.year() == today.year() { [zh, en] } else { [format!("{}年{zh}", day.year()), format!("{en} {}", day.year())] }
+}
+
+/// Puts a day into both halves of a text, in the place of `{}`.
+pub(super) fn fill_day([zh, en]: Text, day: Date, today: Date) -> Text<String> {
+    let [day_zh, day_en] = name_day(day, today);
+    [zh.replace("{}", &day_zh), en.replace("{}", &day_en)]
+}
+
+/// Names the holiday that makes a period end later, as an addition to its last day.
+pub(super) fn describe_holiday(calendar: &Calendar, start: Date, period: Period) -> Option<Text<String>> {
+    let name = &calendar.find_delaying_holiday(start, period)?.name;
+    Some([format!("（遇{name}放假，顺延）"), format!(" (later because of the holiday {name})")])
+}
+
+fn count_english_days(count: u64) -> String {
+    if count == 1 { "1 day".to_owned() } else { format!("{count} days") }
+}
+
+pub(super) fn describe_due(due: Date, today: Date) -> Text<String> {
+    match count_days(today, due) {
+        0 => ["今天到期", "due today"].map(str::to_owned),
+        1 => ["明天到期", "due tomorrow"].map(str::to_owned),
+        2.. => fill_day(["{}前", "by {}"], due, today),
+        left => [format!("已逾期 {} 天", left.unsigned_abs()), format!("{} overdue", count_english_days(left.unsigned_abs()))],
+    }
+}
+
+pub(super) fn describe_wait(since: Date, today: Date) -> Text<String> {
+    match count_days(since, today) {
+        ..=0 => ["今天起", "since today"].map(str::to_owned),
+        100.. => fill_day(["{}起", "since {}"], since, today),
+        count => [format!("已等 {count} 天"), format!("waiting {}", count_english_days(count.unsigned_abs()))],
+    }
+}

@@ -1,0 +1,33 @@
+//! What follows when a meeting's notice was hung late: the paper on the boards names a start that no longer holds.
+
+use crate::upkeep::tasks::board_notices::list_notices;
+use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::voting::polls::Poll;
+use crate::{Context, Result};
+
+const NOTICE_WORD: &str = "推迟";
+
+const POST_DELAY: Template = Template {
+    kind: TaskKind::Errand(Errand::PostDelay),
+    area: Area::Board,
+    roles: GROUP,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["告诉业主：投票推迟开始", "Tell the owners that the voting begins later"],
+        hint: [
+            "通知已经写好；发布以后打印，贴在会议公告旁边",
+            "The notice is drafted. Post it, and hang it beside the meeting's notice",
+        ],
+        button: ["去发布", "Post"],
+        screen: Screen::Estate("board/new?delayed=ID"),
+    },
+};
+
+/// The task to tell the owners the expected start, until an entry of the board does.
+pub(super) fn find_notice_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {
+    let Some(meeting) = poll.course.announced().filter(|_| poll.find_expected_start(ctx.now).is_some()) else { return Ok(None) };
+    let notices = list_notices(ctx, &poll.row.community_id, meeting.at, NOTICE_WORD)?;
+    let is_told = notices.iter().any(|notice| notice.names_poll(&poll.row.title));
+    Ok((!is_told).then(|| POST_DELAY.build().with_subject(&poll.row.id).with_poll(poll)))
+}

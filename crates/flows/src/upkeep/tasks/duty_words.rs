@@ -1,0 +1,256 @@
+//! What the list of tasks says about each legal duty, and where it is done.
+
+use yepiao_assembly::duties::Duty;
+use yepiao_election::language::Text;
+
+use crate::accounts::roles::Role;
+use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, SUPERVISOR, Screen, Wording};
+
+/// The button of a duty that is done outside the service.
+pub(super) const TICK: Text = ["标为已办", "Mark as done"];
+const TERM: Screen = Screen::Estate("term");
+/// An election takes longer than the duty allows, so the duty ends once the poll is public.
+const ELECTION_HINT: Text =
+    ["期限内要新建选举，并为它公布名册；投票另有日期", "By then, set up the election and publish its roll; voting comes later"];
+
+/// `{}` in a title stands for the duty's `about`, and `ID` in a screen for its subject.
+pub(super) const fn describe_duty(duty: Duty) -> Wording {
+    match duty {
+        Duty::PostResult => Wording {
+            title: ["公布结果", "Publish the result"],
+            hint: ["计票已经完成", "The count is done"],
+            button: ["去公布", "Publish"],
+            screen: Screen::Poll(""),
+        },
+        Duty::FileResult => Wording {
+            title: ["到街道办理备案", "File with the street office"],
+            hint: ["备齐材料交到街道，交了就回来记下", "Hand the papers in, and record that you have"],
+            button: ["备材料", "Prepare"],
+            screen: Screen::Poll("filing"),
+        },
+        Duty::ReportDecision => Wording {
+            title: ["把业主大会的决定报街道备案", "Send the assembly's decision to the street office"],
+            hint: ["材料可以在这里打印", "The papers can be printed here"],
+            button: ["备材料", "Prepare"],
+            screen: Screen::Poll("filing"),
+        },
+        Duty::FirstMeeting => Wording {
+            title: ["开会推选主任、副主任", "Meet to choose the director and deputies"],
+            hint: ["推选以后登记在这里", "Enter them here afterwards"],
+            button: ["去登记", "Enter"],
+            screen: TERM,
+        },
+        Duty::HandOver => Wording {
+            title: ["办理业委会交接", "Carry out the hand-over"],
+            hint: ["印章、资料和财物，由新一届接收", "The new committee receives seals, papers and money"],
+            button: ["去交接", "Hand over"],
+            screen: TERM,
+        },
+        Duty::ReturnPapers => Wording {
+            title: ["收回{}保管的资料", "Take back what {} kept"],
+            hint: ["印章、档案和其他财物", "Seals, files and whatever else belongs to the owners"],
+            button: TICK,
+            screen: TERM,
+        },
+        Duty::FillSeat => Wording {
+            title: ["补选委员", "Begin a by-election"],
+            hint: ELECTION_HINT,
+            button: ["发起补选", "Begin"],
+            screen: TERM,
+        },
+        Duty::FileChange => Wording {
+            title: ["把{}的变动报街道备案", "File the change of {} with the street office"],
+            hint: ["带上变动的公告", "Take the notice of the change along"],
+            button: TICK,
+            screen: TERM,
+        },
+        Duty::ElectAnew => Wording {
+            title: ["委员人数不足，重新选举业委会", "Too few members are left: begin a new election"],
+            hint: ELECTION_HINT,
+            button: ["发起选举", "Begin"],
+            screen: TERM,
+        },
+        Duty::BeginRenewal => Wording {
+            title: ["开始业委会换届", "Begin the election of the next committee"],
+            hint: ["请报告街道，成立换届小组", "Tell the street office, which forms the renewal group"],
+            button: ["发起换届", "Begin"],
+            screen: TERM,
+        },
+        Duty::PostAgenda => Wording {
+            title: ["公告会议议程", "Post the agenda"],
+            hint: ["业主可以事先提意见", "Owners can comment beforehand"],
+            button: ["去公告", "Post"],
+            screen: Screen::Estate("meetings/ID"),
+        },
+        Duty::TellResidents => Wording {
+            title: ["把会议议程告知居委会", "Tell the residents' committee the agenda"],
+            hint: [
+                "要在开会以前听取它的建议；会开过以后，这一条就不再列出",
+                "Hear what it suggests beforehand. This task ends with the meeting's day",
+            ],
+            button: TICK,
+            screen: Screen::Estate("meetings/ID"),
+        },
+        Duty::PostResolutions => Wording {
+            title: ["填好会议记录，公告会议结果", "Enter the minutes and post the outcome"],
+            hint: ["如果没有开成，请改期或取消", "If it was not held, move or cancel it"],
+            button: ["去填写", "Enter"],
+            screen: Screen::Estate("meetings/ID"),
+        },
+        Duty::RegularMeeting => Wording {
+            title: ["召开业委会定期会议", "Hold the committee's regular meeting"],
+            hint: ["先定下日期和议程", "First set its day and agenda"],
+            button: ["去安排", "Arrange"],
+            screen: Screen::Estate("meetings"),
+        },
+        Duty::DemandedMeeting => Wording {
+            title: ["召开委员提议的会议", "Hold the meeting that members demand"],
+            hint: ["开完以后填好会议记录", "Enter the minutes afterwards"],
+            button: ["去查看", "View"],
+            screen: Screen::Estate("meetings/ID"),
+        },
+        Duty::VoteOnContract => Wording {
+            title: ["请业主表决续聘或另选物业", "Let the owners vote on keeping or changing the company"],
+            hint: ["续聘、另选都要由业主决定", "Either is the owners' decision"],
+            button: ["发起表决", "Begin"],
+            screen: Screen::Estate("polls/new"),
+        },
+        Duty::FormGroup => Wording {
+            title: ["按业主的联名组建筹备组", "Form the group that a petition asks for"],
+            hint: ["由街道组建", "The street office forms it"],
+            button: ["去查看", "View"],
+            screen: Screen::Estate("petitions"),
+        },
+        Duty::AnswerPetition => Wording {
+            title: ["按业主的联名召集业主大会", "Call the assembly that a petition asks for"],
+            hint: ["这一天是开始投票的期限", "That is the last day for the voting to begin"],
+            button: ["去查看", "View"],
+            screen: Screen::Estate("petitions"),
+        },
+        Duty::PostAccounts => Wording {
+            title: ["公布公共收益的账目", "Post the accounts of the common income"],
+            hint: ["收入、支出和结余", "Income, spending and balance"],
+            button: ["去公布", "Post"],
+            screen: Screen::Estate("board/new?kind=accounts"),
+        },
+        Duty::AnswerIssue => Wording {
+            title: ["答复业主提的事", "Answer an owner's issue"],
+            hint: ["进展和答复都公开", "Progress and answer are public"],
+            button: ["去答复", "Answer"],
+            screen: Screen::Estate("issues"),
+        },
+        Duty::EnterOffices => Wording {
+            title: ["登记主任、副主任", "Enter the director and deputies"],
+            hint: [
+                "把首次会议推选的人填进系统，业主就能看到；不用再开会",
+                "Enter whom the first meeting chose, so that owners see them. It need not meet again",
+            ],
+            button: ["去登记", "Enter"],
+            screen: TERM,
+        },
+        Duty::SignContract => Wording {
+            title: ["签订并公布物业服务合同", "Sign and post the company's contract"],
+            hint: ["按业主的决定签订，再发到公告栏", "Sign it as the owners decided, then post it on the board"],
+            button: ["去公布", "Post"],
+            screen: Screen::Estate("board/new?kind=service_contract"),
+        },
+        Duty::ChangeCompanyAccount => Wording {
+            title: ["更换物业的账号", "Change the company's account"],
+            hint: [
+                "移除原物业，邀请新物业；还是原来那家的，标为已办",
+                "Remove the earlier company and invite the new one. If it is the same, mark this as done",
+            ],
+            button: ["去更换", "Change"],
+            screen: Screen::Estate("people"),
+        },
+        Duty::NotifyCompany => Wording {
+            title: ["把解聘的决定书面通知物业", "Give the company written notice"],
+            hint: [
+                "要提前 60 天通知，合同另有约定的除外（民法典 946）",
+                "60 days ahead, unless the contract says otherwise (Civil Code 946)",
+            ],
+            button: TICK,
+            screen: Screen::Estate("board"),
+        },
+        Duty::ChooseCompany => Wording {
+            title: ["请业主表决选聘哪家物业", "Let the owners choose a company"],
+            hint: ["上一次表决还没有定下聘哪一家", "The last vote has not named one"],
+            button: ["发起表决", "Begin"],
+            screen: Screen::Estate("polls/new"),
+        },
+        Duty::PostRules => Wording {
+            title: ["公布通过的管理规约或议事规则", "Post the rules that were adopted"],
+            hint: ["把现行的全文发到公告栏", "Put the whole text in force on the board"],
+            button: ["去公布", "Post"],
+            screen: Screen::Estate("board/new?kind=rules"),
+        },
+        Duty::FollowDecision => Wording {
+            title: ["落实业主关于物业的决定", "Carry out the owners' decision about the company"],
+            hint: [
+                "定了哪一家的，签订并公布合同；解聘的，提前 60 天书面通知物业",
+                "If they named a company, sign and post its contract. If they dismissed it, give 60 days' written notice",
+            ],
+            button: TICK,
+            screen: Screen::Estate("board"),
+        },
+        Duty::PostSettlement => Wording {
+            title: ["完工以后，公布维修资金的结算", "Post the final cost once the work is done"],
+            hint: ["实际花了多少，各户分摊多少", "What it cost, and each flat's share"],
+            button: ["去公布", "Post"],
+            screen: Screen::Estate("board/new?kind=fund"),
+        },
+    }
+}
+
+/// What a duty is about, and who may do it.
+pub(super) const fn assign_duty(duty: Duty) -> (Area, &'static [Role]) {
+    match duty {
+        Duty::PostResult => (Area::Poll, CHAIR),
+        Duty::FileResult | Duty::ReportDecision | Duty::VoteOnContract | Duty::ChooseCompany => (Area::Poll, GROUP),
+        Duty::FirstMeeting | Duty::EnterOffices | Duty::FillSeat | Duty::ElectAnew | Duty::BeginRenewal => (Area::Term, CHAIR),
+        Duty::HandOver => (Area::Term, &[Role::Chair, Role::Supervisor]),
+        Duty::ReturnPapers | Duty::FileChange => (Area::Term, GROUP),
+        Duty::PostAgenda | Duty::TellResidents | Duty::PostResolutions | Duty::RegularMeeting | Duty::DemandedMeeting => {
+            (Area::Meeting, GROUP)
+        }
+        Duty::FormGroup => (Area::Petition, SUPERVISOR),
+        Duty::AnswerPetition => (Area::Petition, &[Role::Chair, Role::Member, Role::Supervisor]),
+        Duty::PostAccounts | Duty::SignContract | Duty::NotifyCompany | Duty::PostRules | Duty::PostSettlement => {
+            (Area::Board, GROUP)
+        }
+        Duty::FollowDecision => (Area::Board, GROUP),
+        Duty::ChangeCompanyAccount => (Area::Estate, CHAIR),
+        Duty::AnswerIssue => (Area::Issue, GROUP),
+    }
+}
+
+/// A duty's name in a cell of an office's overview.
+pub const fn label_duty(duty: Duty) -> Text {
+    match duty {
+        Duty::PostResult => ["公布结果", "publish the result"],
+        Duty::FileResult | Duty::ReportDecision => ["备案", "filing"],
+        Duty::FirstMeeting => ["推选主任", "choose the director"],
+        Duty::HandOver => ["业委会交接", "hand-over"],
+        Duty::ReturnPapers => ["交回资料", "return papers"],
+        Duty::FillSeat => ["补足委员", "fill seats"],
+        Duty::FileChange => ["变动备案", "file a change"],
+        Duty::ElectAnew => ["重新选举", "elect anew"],
+        Duty::BeginRenewal => ["启动换届", "begin the renewal"],
+        Duty::PostAgenda | Duty::TellResidents | Duty::PostResolutions | Duty::RegularMeeting | Duty::DemandedMeeting => {
+            ["业委会会议", "meeting"]
+        }
+        Duty::VoteOnContract => ["续聘或选聘物业", "vote on the company"],
+        Duty::FormGroup => ["组建筹备组", "form a group"],
+        Duty::AnswerPetition => ["答复联名", "answer a petition"],
+        Duty::PostAccounts => ["公布账目", "post accounts"],
+        Duty::AnswerIssue => ["答复业主", "answer an owner"],
+        Duty::EnterOffices => ["登记主任", "enter the director"],
+        Duty::SignContract => ["物业合同", "company's contract"],
+        Duty::ChangeCompanyAccount => ["物业账号", "company's account"],
+        Duty::NotifyCompany => ["通知物业", "give notice"],
+        Duty::ChooseCompany => ["选聘物业", "choose a company"],
+        Duty::PostRules => ["公布规约", "post the rules"],
+        Duty::FollowDecision => ["落实决定", "carry out a decision"],
+        Duty::PostSettlement => ["公布结算", "post the final cost"],
+    }
+}

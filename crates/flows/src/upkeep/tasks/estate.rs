@@ -1,0 +1,120 @@
+//! The tasks of an estate that belong to no poll and are no legal duty: its staff, roll, issues, lists and data.
+
+use jiff::civil::Date;
+use yepiao_store::TextEnum as _;
+use yepiao_store::accounts::community::Community;
+use yepiao_store::governance::issue::IssueState;
+use yepiao_store::upkeep::overview::{self, IssueBacklog};
+use yepiao_store::upkeep::task::Cancellation;
+
+use crate::accounts::communities;
+use crate::accounts::roles::Role;
+use crate::owners::claims;
+use crate::upkeep::tasks::backlog_words::{UNDONE_BY_RESTORE, describe_backlog};
+use crate::upkeep::tasks::backlogs::{Backlog, BacklogKind, EstateBacklogs};
+use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template, Wording};
+use crate::upkeep::tasks::{cancellations, days};
+use crate::{CommunityAccess, Context, Result, Right};
+
+const REHEARSE: Template = Template {
+    kind: TaskKind::Errand(Errand::Rehearsal),
+    area: Area::Estate,
+    roles: CHAIR,
+    stakes: Stakes::Nothing,
+    wording: Wording {
+        title: ["先彩排一次", "Rehearse once"],
+        hint: ["从头到尾练一遍，不作数，也不用等公示期", "Go through it all: nothing counts, and no period is waited for"],
+        button: ["去彩排", "Rehearse"],
+        screen: Screen::Estate("rehearsal"),
+    },
+};
+
+pub(super) fn list_estate_tasks(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    counted: &EstateBacklogs,
+    last_cancellation: Option<&Cancellation>,
+) -> Result<Vec<Task>> {
+    let (community, mut tasks) = (&counted.community, Vec::new());
+    // The kinds are declared in the order of a new estate's first steps.
+    for backlog in BacklogKind::ALL.iter().filter_map(|kind| counted.tasks.iter().find(|backlog| backlog.kind == *kind)) {
+        if matches!(backlog.kind, BacklogKind::IssuesNew | BacklogKind::IssuesOpen) {
+            continue;
+        }
+        let task = match (backlog.kind, last_cancellation) {
+            (BacklogKind::PollMissing, Some(cancellation)) => Some(cancellations::describe_new_attempt(cancellation)),
+            _ => describe_counted(ctx, community, backlog)?,
+        };
+        let Some(task) = task else { continue };
+        // These are counted only for those who may do them, which can be the operator too.
+        let is_own = matches!(backlog.kind, BacklogKind::ChairMissing | BacklogKind::TermProposals | BacklogKind::FailedMessages);
+        tasks.push(if is_own { Task { is_mine: true, ..task } } else { task.offer_to(access.roles()) });
+        if backlog.kind == BacklogKind::PollMissing && community.rehearsal_of.is_none() && access.has_right(Right::Conduct) {
+            tasks.push(REHEARSE.build().offer_to(access.roles()));
+        }
+    }
+    if access.has_right(Right::HandleIssues) {
+        let issues = overview::count_issues(ctx.conn, &[community.id.as_str()])?;
+        tasks.extend(issues.iter().filter_map(describe_issues).map(|task| task.offer_to(access.roles())));
+    }
+    Ok(tasks)
+}
+
+fn describe_counted(ctx: &mut Context<'_>, community: &Community, backlog: &Backlog) -> Result<Option<Task>> {
+    let Some(mut task) = describe_backlog(backlog.kind, backlog.count) else { return Ok(None) };
+    let since = backlog.oldest_at.map(|at| communities::local_date(community, at)).transpose()?;
+    match (backlog.kind, backlog.oldest_at.zip(since)) {
+        (BacklogKind::ChairMissing | BacklogKind::MemberMissing, _) => {
+            let role = if backlog.kind == BacklogKind::ChairMissing { Role::Chair } else { Role::Member };
+            if !overview::list_communities_inviting(ctx.conn, &[community.id.as_str()], role, ctx.now)?.is_empty() {
+                task = await_invited(task);
+            }
+        }
+        (BacklogKind::Restored, Some((at, day))) => {
+            let offset = i64::from(communities::utc_offset(&community.time_zone));
+            let minutes = at.div_euclid(60_000).saturating_add(offset).rem_euclid(24 * 60);
+            let time = format!("{:02}:{:02}", minutes.div_euclid(60), minutes.rem_euclid(60));
+            let [zh, en] = days::name_day(day, communities::local_date(community, ctx.now)?);
+            task.hint = [
+                format!("{zh} {time} 以后办的事可能没有保存下来，请逐项核对："),
+                format!("What was done after {en} {time} may be undone. Check each:"),
+            ];
+            task.details = UNDONE_BY_RESTORE.iter().map(|text| text.map(str::to_owned)).collect();
+        }
+        (BacklogKind::Erasures, _) => task.due = backlog.due.map(|at| communities::local_date(community, at)).transpose()?,
+        (BacklogKind::ErasureHeld, _) => {}
+        (BacklogKind::Claims, _) => {
+            (task.waits_since, task.due) = (since, claims::find_earliest_due_day(ctx, &community.id)?);
+            if task.due.is_some() {
+                task.hint =
+                    ["有业主要换手机号，请在答应的期限内答复", "An owner has a new number: answer by the day that was promised"]
+                        .map(str::to_owned);
+            }
+        }
+        _ => task.waits_since = since,
+    }
+    Ok(Some(task))
+}
+
+/// Once an invitation is out, it is the other person's turn.
+pub(super) fn await_invited(task: Task) -> Task {
+    Task {
+        title: ["邀请已经发出，对方还没有加入", "The invitation has not been used yet"].map(str::to_owned),
+        hint: [
+            "请对方打开链接；链接找不到了，就撤回再发一个",
+            "Ask them to open the link. If it is lost, withdraw it and send another",
+        ]
+        .map(str::to_owned),
+        button: ["去查看", "View"],
+        stakes: Stakes::Nothing,
+        ..task
+    }
+}
+
+/// An issue is either new or in hand, so each is in one task, which has the earliest of their days.
+pub(super) fn describe_issues(issues: &IssueBacklog) -> Option<Task> {
+    let kind = if issues.state == IssueState::New { BacklogKind::IssuesNew } else { BacklogKind::IssuesOpen };
+    let due = issues.earliest_due.as_deref().and_then(|day| day.parse::<Date>().ok());
+    Some(describe_backlog(kind, issues.count)?.with_due(due))
+}

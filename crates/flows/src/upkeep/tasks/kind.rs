@@ -1,0 +1,76 @@
+//! The kinds of tasks.
+
+use yepiao_assembly::duties::Duty;
+use yepiao_store::TextEnum as _;
+
+use crate::upkeep::tasks::BacklogKind;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum TaskKind {
+    Duty(Duty),
+    Backlog(BacklogKind),
+    Errand(Errand),
+}
+
+/// A task that is neither a legal duty nor a count of things that wait.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Errand {
+    BeginForPetition,
+    WriteNotice,
+    PostNotice,
+    FinishQuestions,
+    CheckRoll,
+    FindCandidates,
+    AddSeats,
+    CorrectCall,
+    PublishRoll,
+    OpenNomination,
+    PublishCandidates,
+    Announce,
+    NameTrustees,
+    LockVoters,
+    MakeKeys,
+    MakeCredentials,
+    LockOpening,
+    CancelLapsed,
+    PostCancellation,
+    PostDelay,
+    ElectAgain,
+    DecideOpening,
+    NameTellers,
+    PrintPapers,
+    SealBoxes,
+    RemindVoters,
+    ExtendVoting,
+    FinishCount,
+    MakeFinal,
+    UploadOfficers,
+    UploadBoxPhotos,
+    RecordAnswer,
+    CorrectFiling,
+    RecordFiling,
+    InviteDirector,
+    InviteMembers,
+    ChooseDeputy,
+    MemberInDoubt,
+    RecordSale,
+    SettleTie,
+    CorrectTerm,
+    TermEnded,
+    InviteCaretaker,
+    Rehearsal,
+    ListEnding,
+    ListEnded,
+}
+
+impl TaskKind {
+    /// Its name in the API, and the beginning of its tasks' keys.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Duty(duty) => duty.as_str(),
+            Self::Backlog(kind) => kind.as_str(),
+            Self::Errand(errand) => errand.into(),
+        }
+    }
+}

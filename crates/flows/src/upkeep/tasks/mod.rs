@@ -1,0 +1,275 @@
+//! The one list of what has to be done in an estate: in its polls, lists, term, meetings, accounts, issues and roll.
+//!
+//! Tasks follow from the facts and are never stored. Each has one date, and can be done now: what only waits for a day or for
+//! another task is not listed. The desk shows parts of this list and works out no deadline itself.
+//!
+//! [`backlogs`] counts what waits, which is also all that `GET /api/v1/work` says. The other modules add dates, words and order.
+
+mod backlog_words;
+pub mod backlogs;
+mod board_notices;
+mod cancellations;
+mod days;
+mod delays;
+mod doors;
+mod duty_words;
+mod estate;
+mod kind;
+mod lists;
+mod objections;
+mod papers;
+mod petitions;
+mod poll_words;
+mod polls;
+mod repeats;
+mod road;
+mod running;
+mod seats;
+mod summary;
+mod task;
+mod term;
+mod term_words;
+
+pub use backlogs::BacklogKind;
+pub use duty_words::label_duty;
+use jiff::civil::Date;
+pub use polls::find_filing_deadline;
+pub(crate) use running::count_stages;
+pub use running::{RunningList, RunningMeeting, RunningPoll};
+pub(crate) use summary::{EstateFacts, summarize_tasks};
+pub use task::{Area, Task, Urgency};
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::duties::Duty;
+use yepiao_election::language::Text;
+use yepiao_store::governance::duty_tick::DutyHolder;
+use yepiao_store::governance::meeting::{self, MeetingState};
+use yepiao_store::upkeep::task as rows;
+use yepiao_store::{Millis, TextEnum as _};
+
+use crate::accounts::committee::{self, StoredTerm};
+use crate::accounts::communities;
+use crate::governance::duties::{self, OpenDuty};
+use crate::governance::meetings;
+use crate::owners::sms_health;
+use crate::upkeep::tasks::backlogs::{EstateBacklogs, Reach};
+use crate::upkeep::tasks::kind::TaskKind;
+use crate::voting::polls::propose_voting_year;
+use crate::{CommunityAccess, Context, Result, Right};
+
+/// Maximum number of ticks that are listed as done.
+const MAX_DONE: i64 = 20;
+
+/// What the first screen of the desk shows about an estate.
+pub struct EstateTasks {
+    pub today: Date,
+    /// The caller's own tasks first, and each half by urgency.
+    pub tasks: Vec<Task>,
+    pub polls: Vec<RunningPoll>,
+    pub lists: Vec<RunningList>,
+    pub meetings: Vec<RunningMeeting>,
+    /// Newest first.
+    pub done: Vec<DoneTask>,
+    /// The newest term, if the caller may see it.
+    pub term: Option<StoredTerm>,
+    /// The year of the voting if an election is begun today, and if another poll is. `None` unless the caller may begin one.
+    pub voting_years: Option<(i16, i16)>,
+}
+
+/// A duty that was marked as done.
+pub struct DoneTask {
+    pub duty: Duty,
+    pub subject: String,
+    pub title: Text<String>,
+    pub at: Millis,
+}
+
+/// Works out an estate's tasks. Chairs, members and supervisors also get each other's; everybody else gets only their own.
+pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTasks> {
+    let oversees = access.has_right(Right::SeeTerm);
+    let (community, outage) = (communities::get(ctx, access)?, sms_health::read_outage(ctx)?);
+    let today = communities::local_date(&community, ctx.now)?;
+    let backlogs = backlogs::load_estate(ctx, access, community, &outage, if oversees { Reach::Estate } else { Reach::Own })?;
+    let term = if oversees { committee::find_current(ctx, access.community())? } else { None };
+    let open_duties = list_all_duties(ctx, access, &backlogs)?;
+    let recalls = term::list_own_recalls(ctx, access, term.as_ref())?;
+
+    let (mut tasks, mut running_polls, mut failed_polls) = (Vec::new(), Vec::new(), Vec::new());
+    for counted in &backlogs.polls {
+        let is_recalled = recalls.contains(&counted.poll.row.id);
+        tasks.extend(polls::list_poll_tasks(ctx, counted, &open_duties, is_recalled)?);
+        // These two are acts of the estate, which a candidate or a member under recall is not refused.
+        if oversees {
+            tasks.extend(delays::find_notice_task(ctx, &counted.poll)?.map(|task| task.offer_to(access.roles())));
+            let repeat_task = repeats::find_repeat_task(ctx, &counted.poll, &open_duties, term.as_ref())?;
+            failed_polls.extend(repeat_task.as_ref().map(|_| &counted.poll));
+            tasks.extend(repeat_task.map(|task| task.offer_to(access.roles())));
+        }
+        // A poll that decided nothing is not filed, so it ends with its period for objections.
+        let has_ended = counted.poll.has_ended() && counted.poll.has_decided_nothing();
+        if !has_ended || tasks.iter().any(|task| task.poll.as_ref() == Some(&counted.poll.row.id)) {
+            running_polls.push(running::describe_poll(ctx, counted, today)?);
+        }
+    }
+    running_polls.sort_by_key(|poll| !matches!(poll.phase, Phase::Open | Phase::Closed | Phase::Counted));
+    let cancelled = if oversees { cancellations::list_recent(ctx, &backlogs.community)? } else { Vec::new() };
+    tasks.extend(estate::list_estate_tasks(ctx, access, &backlogs, cancelled.last())?);
+    let lists = running::list_running_lists(ctx, access, &backlogs.community)?;
+    if oversees {
+        let mut list_tasks = lists::list_tasks_after_deadline(ctx, &backlogs.community)?;
+        list_tasks.extend(lists.iter().filter_map(|list| lists::find_reminder(list, today)));
+        tasks.extend(list_tasks.into_iter().map(|task| task.offer_to(access.roles())));
+        tasks.extend(cancellations::list_notice_tasks(ctx, access, &cancelled)?);
+    }
+    let has_successor = term::has_successor(ctx, term.as_ref(), &open_duties)?;
+    for open_duty in open_duties.iter().filter(|open_duty| !polls::is_about_result(open_duty.duty)) {
+        let answer = backlogs.polls.iter().find(|counted| polls::is_answer_to(&counted.poll, open_duty));
+        if let Some(answer) = answer.filter(|_| !access.has_right(Right::Prepare)) {
+            tasks.push(describe_answered_petition(open_duty, &answer.poll.title_with_extent()).offer_to(access.roles()));
+            continue;
+        }
+        // The tasks of a draft take the place of the duty to begin it.
+        let mut drafts = backlogs.polls.iter().filter(|counted| polls::is_draft_for(&counted.poll, open_duty.duty)).chain(answer);
+        if drafts.any(|draft| tasks.iter().any(|task: &Task| task.poll.as_ref() == Some(&draft.poll.row.id))) {
+            continue;
+        }
+        if failed_polls.iter().any(|poll| repeats::stands_for(poll, open_duty, term.as_ref())) {
+            continue;
+        }
+        if open_duty.duty == Duty::AnswerPetition && answer.is_none() && access.has_right(Right::Prepare) {
+            tasks.push(petitions::describe_beginning(ctx, &backlogs.community, open_duty)?.offer_to(access.roles()));
+            continue;
+        }
+        let poll = backlogs.polls.iter().map(|counted| counted.poll.row.id.as_str()).find(|id| *id == open_duty.subject);
+        let Some(task) = term::adapt_duty(open_duty, poll, term.as_ref(), has_successor) else { continue };
+        tasks.push(adapt_to_meeting(ctx, access, task, today)?.offer_to(access.roles()));
+    }
+    if let Some(stored_term) = &term {
+        tasks.extend(term::list_undated_tasks(ctx, access, stored_term, &backlogs, &open_duties)?);
+    }
+    for task in &mut tasks {
+        // The committee and the supervisors tick separate lists.
+        let is_own =
+            |duty: &Duty| backlogs.duties.iter().any(|own| own.duty == *duty && task.subject.as_ref() == Some(&own.subject));
+        task.tickable_duty = task.tickable_duty.filter(is_own);
+    }
+    tasks.retain(|task| oversees || task.is_mine);
+    task::sort_by_urgency(&mut tasks, today);
+    tasks.sort_by_key(|task| !task.is_mine);
+
+    let meetings = term.as_ref().map_or_else(|| Ok(Vec::new()), |stored| running::list_coming_meetings(ctx, stored, today))?;
+    let done = list_done(ctx, access, term.as_ref())?;
+    let voting_years = if access.has_right(Right::Prepare) {
+        let election = propose_voting_year(ctx, &backlogs.community, true)?;
+        // An election takes longest.
+        let other = if election == today.year() { election } else { propose_voting_year(ctx, &backlogs.community, false)? };
+        Some((election, other))
+    } else {
+        None
+    };
+    Ok(EstateTasks { today, tasks, polls: running_polls, lists, meetings, done, term, voting_years })
+}
+
+/// The duty to post a meeting's outcome arises on the morning of its day. Once the minutes are entered, only the posting is left.
+fn adapt_to_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, task: Task, today: Date) -> Result<Task> {
+    let id = task.subject.as_deref().filter(|_| task.kind == TaskKind::Duty(Duty::PostResolutions));
+    let Some(row) = id.map(|id| meeting::find(ctx.conn, access.community(), id)).transpose()?.flatten() else { return Ok(task) };
+    if row.state == MeetingState::Held {
+        return Ok(Task {
+            title: ["公告会议结果", "Post the meeting's outcome"].map(str::to_owned),
+            hint: [
+                "会议记录已经填好；传上委员签过字的记录，就能公告",
+                "The minutes are entered. They can be posted once a signed copy is uploaded",
+            ]
+            .map(str::to_owned),
+            button: ["去公告", "Post"],
+            ..task
+        });
+    }
+    if meetings::parse_stored_day(&row.day)? != today {
+        return Ok(task);
+    }
+    let time = meetings::parse_stored_plan(&row.plan)?.time;
+    let hint = [format!("会议定在今天 {time}，开完会再填"), format!("It meets today at {time}; enter them afterwards")];
+    Ok(Task { hint, ..task })
+}
+
+/// What is left for a supervisor once the estate has begun a poll on a petition.
+fn describe_answered_petition(open_duty: &OpenDuty, poll_title: &str) -> Task {
+    let hint = [
+        format!(
+            "小区已经新建《{poll_title}》；核对它就是联名要求的，督促业委会开始投票。开始以后，在这个小区的“今天”里点“详情”，标为已办"
+        ),
+        format!(
+            "The estate has begun “{poll_title}”. Check that the petition asks for this, and urge the committee to begin the voting. Then mark it as done in the estate’s Today, under Details"
+        ),
+    ];
+    let title = ["核对小区按联名发起的表决", "Check the vote that the estate has begun on the petition"].map(str::to_owned);
+    Task { title, hint, ..describe_duty(open_duty, None) }
+}
+
+/// The caller's duties. A supervisor also sees those that are the committee's alone.
+fn list_all_duties(ctx: &mut Context<'_>, access: &CommunityAccess, backlogs: &EstateBacklogs) -> Result<Vec<OpenDuty>> {
+    let mut open_duties = backlogs.duties.clone();
+    if access.has_right(Right::SeeTerm) && !access.has_right(Right::Prepare) {
+        let poll_duties = backlogs.polls.iter().flat_map(|counted| counted.duties.clone()).collect();
+        for other in duties::list_duties_of(ctx, DutyHolder::Committee, &backlogs.community, poll_duties)? {
+            // A petition is settled for the supervisors by their own tick.
+            let is_petition = matches!(other.duty, Duty::FormGroup | Duty::AnswerPetition);
+            if !is_petition && !open_duties.iter().any(|own| own.duty == other.duty && own.subject == other.subject) {
+                open_duties.push(other);
+            }
+        }
+    }
+    Ok(open_duties)
+}
+
+/// The task for a duty, as the law has it. `poll` is the id of the poll that the duty arises from.
+fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
+    let OpenDuty { duty, subject, about, due } = open_duty;
+    // What follows from a decision outlasts its poll, so it does not belong to it.
+    let poll = poll.filter(|_| polls::is_about_result(*duty) || *duty == Duty::FirstMeeting);
+    let ((area, roles), wording) = (duty_words::assign_duty(*duty), duty_words::describe_duty(*duty));
+    let name = about.as_deref().unwrap_or_default();
+    let task = Task {
+        about: about.clone().filter(|_| !wording.title.iter().any(|title| title.contains("{}"))),
+        poll: poll.map(str::to_owned),
+        tickable_duty: open_duty.can_be_ticked().then_some(*duty),
+        ..Task::new(TaskKind::Duty(*duty), area, roles, wording).with_name(name).with_subject(subject).with_deadline(Some(due))
+    };
+    if poll.is_none() || *duty != Duty::FirstMeeting {
+        return task;
+    }
+    // Until the result is final there is no term, and the meeting is recorded with the poll's papers.
+    Task {
+        hint: [
+            "不用等结果生效；打印《当选名单》，开完会手填分工、签字，先只传这一份",
+            "Do not wait until the result is final. Print the list of the elected, write in the offices, sign it, and upload only that for now",
+        ]
+        .map(str::to_owned),
+        button: ["去打印、上传", "Print and upload"],
+        screen: poll_words::OFFICERS_SCREEN.to_owned(),
+        is_screen_of_poll: true,
+        ..task
+    }
+}
+
+fn list_done(ctx: &mut Context<'_>, access: &CommunityAccess, term: Option<&StoredTerm>) -> Result<Vec<DoneTask>> {
+    let party = match (access.has_right(Right::Prepare), access.has_right(Right::SeeTerm)) {
+        (true, _) => DutyHolder::Committee,
+        (false, true) => DutyHolder::Supervisor,
+        (false, false) => return Ok(Vec::new()),
+    };
+    let to_done = |(duty, subject, at): (String, String, Millis)| {
+        let duty = Duty::parse(&duty)?;
+        let member = term
+            .and_then(|StoredTerm { term, .. }| term.find_member(&term.events.iter().find(|event| event.id == subject)?.member));
+        let (area, roles) = duty_words::assign_duty(duty);
+        let task = Task::new(TaskKind::Duty(duty), area, roles, duty_words::describe_duty(duty));
+        let task = match member {
+            Some(member) => task.with_name(&member.name),
+            None => task.with_words(["委员", "a member"]),
+        };
+        Some(DoneTask { duty, subject, title: task.title, at })
+    };
+    Ok(rows::list_newest_ticks(ctx.conn, access.community(), party, MAX_DONE)?.into_iter().filter_map(to_done).collect())
+}

@@ -1,0 +1,60 @@
+//! A poll's tasks about paper: printing the ballots, recording the envelopes, and the photos of the boxes.
+
+use yepiao_assembly::course::Phase;
+use yepiao_store::Millis;
+use yepiao_store::voting::{opening, paper};
+
+use crate::accounts::roles::Role;
+use crate::upkeep::tasks::days::count_days;
+use crate::upkeep::tasks::poll_words as words;
+use crate::upkeep::tasks::polls::{PollFacts, find_readiness_day, urge_during_voting};
+use crate::upkeep::tasks::task::Task;
+use crate::voting::filing;
+use crate::voting::polls::{Poll, local_day};
+use crate::{Context, Result, Right};
+
+pub(super) fn find_paper_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+    let (poll, access, id) = (facts.poll, &facts.counted.access, &facts.poll.row.id);
+    let template = match poll.phase() {
+        Phase::Announced | Phase::Open if access.is_appointed(ctx, id, &[Role::Teller])? => words::PRINT_PAPERS,
+        Phase::Announced if access.has_right(Right::SeeTerm) => words::ASK_FOR_PAPERS,
+        // Owners may be waiting by now, so it is no suggestion any more.
+        Phase::Open if access.has_right(Right::SeeTerm) => words::PRINT_PAPERS,
+        _ => return Ok(None),
+    };
+    let is_due = opening::is_prepared(ctx.conn, id)? && paper::count(ctx.conn, id)? == 0;
+    let task = template.build();
+    Ok(find_readiness_day(poll)?.filter(|_| is_due).map(|day| urge_during_voting(task.with_due(Some(day)), poll)))
+}
+
+/// On the voting's last day and its eve. Afterwards no hand-over can be recorded, and such a paper is lost.
+pub(super) fn find_sealing_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+    let (poll, id) = (facts.poll, &facts.poll.row.id);
+    let Some(ends) = poll.course.ends().filter(|ends| poll.phase() == Phase::Open && ctx.now < *ends) else { return Ok(None) };
+    let last_day = local_day(poll, ends.saturating_sub(1))?;
+    let is_due = count_days(facts.today, last_day) <= 1
+        && facts.counted.access.is_appointed(ctx, id, &[Role::Teller])?
+        && paper::count(ctx.conn, id)? > 0;
+    Ok(is_due.then(|| words::SEAL_BOXES.build().with_due(Some(last_day))))
+}
+
+/// The end of the envelopes' entry is no day to wait for, since the count stands still until then. So it is no task's date.
+pub(super) fn warn_of_envelopes(mut task: Task, poll: &Poll, until: Millis) -> Task {
+    if let Ok([zh, en]) = poll.rules.rules().calendar.value.end_in_words(until) {
+        task.details.push([
+            format!("票箱里还有信封没登记的，请现在就登记；到 {zh} 还没有登记的，不再计入。"),
+            format!("Record any envelopes that are left in the boxes now. Those that are not by {en} do not count."),
+        ]);
+    }
+    task
+}
+
+pub(super) fn find_box_photo_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
+    let (poll, access) = (facts.poll, &facts.counted.access);
+    let template = match poll.phase() {
+        Phase::Closed if access.is_appointed(ctx, &poll.row.id, &[Role::Teller])? => words::PHOTOGRAPH_BOXES,
+        Phase::Counted | Phase::Published | Phase::Final if access.has_right(Right::SeeFiling) => words::UPLOAD_BOX_PHOTOS,
+        _ => return Ok(None),
+    };
+    Ok(filing::lacks_box_photos(ctx, poll)?.then(|| template.build()))
+}

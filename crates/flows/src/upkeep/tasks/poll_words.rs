@@ -1,0 +1,530 @@
+//! The tasks on a poll's road, in its order. `ID` in a screen stands for the task's subject.
+
+use yepiao_assembly::duties::Duty;
+
+use crate::accounts::roles::Role;
+use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::task::{Area, CALLERS, CHAIR, GROUP, Screen, Stakes, TELLER, Template, Wording};
+
+pub(super) const WRITE_NOTICE: Template = Template {
+    kind: TaskKind::Errand(Errand::WriteNotice),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["写好《{}》", "Write the notice: {}"],
+        hint: ["系统已经起草，核对以后定稿、张贴", "A draft is made for you; make it final and hang it"],
+        button: ["去写公告", "Write"],
+        screen: Screen::Poll("notices/write/ID"),
+    },
+};
+
+pub(super) const POST_NOTICE: Template = Template {
+    kind: TaskKind::Errand(Errand::PostNotice),
+    area: Area::Poll,
+    roles: &[Role::Chair, Role::Member, Role::Supervisor, Role::Canvasser],
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["张贴《{}》并拍照", "Hang and photograph the notice: {}"],
+        hint: ["每个位置都要有照片", "Each place needs its photo"],
+        button: ["去张贴", "Hang"],
+        screen: Screen::Poll("notices/write/ID"),
+    },
+};
+
+pub(super) const FINISH_QUESTIONS: Template = Template {
+    kind: TaskKind::Errand(Errand::FinishQuestions),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["写好表决事项", "Finish the questions"],
+        hint: ["还有没有填的地方", "Something is not filled in"],
+        button: ["去填写", "Fill in"],
+        screen: Screen::Poll("items/edit"),
+    },
+};
+
+pub(super) const IMPORT_AGAIN: Template = Template {
+    kind: TaskKind::Errand(Errand::CheckRoll),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["重新导入业主名册", "Import the roll again"],
+        hint: ["名册里车位面积的算法和这次表决的规则不同", "The roll counts parking spaces otherwise than this vote's rules"],
+        button: ["去导入", "Import"],
+        screen: Screen::Estate("roll/import"),
+    },
+};
+
+pub(super) const DECIDE_OVERLAPS: Template = Template {
+    kind: TaskKind::Errand(Errand::CheckRoll),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["定下 {} 组房屋怎么算票", "Decide how these flats vote: {}"],
+        hint: ["它们的业主有一部分相同", "Their owners are partly the same"],
+        button: ["去核对", "Decide"],
+        screen: Screen::Estate("roll/overlaps"),
+    },
+};
+
+pub(super) const CORRECT_EXTENT: Template = Template {
+    kind: TaskKind::Errand(Errand::CheckRoll),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["重新选表决范围", "Choose again who votes"],
+        hint: ["有的楼栋或单元在现在的名册上没有业主", "A building or stair has no owner on the present roll"],
+        button: ["去修改", "Change"],
+        screen: Screen::Poll("items/edit"),
+    },
+};
+
+pub(super) const FIND_CANDIDATES: Template = Template {
+    kind: TaskKind::Errand(Errand::FindCandidates),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["动员业主报名当候选人", "Find candidates"],
+        hint: [
+            "还没有合格的候选人；过了报名期也还能报，直到公布候选人",
+            "Nobody is accepted yet. Late nominations count until the candidates are published",
+        ],
+        button: ["看报名情况", "See the nominations"],
+        screen: Screen::Poll("nominations"),
+    },
+};
+
+pub(super) const PUBLISH_ROLL: Template = Template {
+    kind: TaskKind::Errand(Errand::PublishRoll),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["公布业主名册", "Publish the roll"],
+        hint: ["公示期间，业主可以提异议", "Owners can object while it is on display"],
+        button: ["去公布", "Publish"],
+        screen: Screen::Poll(""),
+    },
+};
+
+pub(super) const OPEN_NOMINATION: Template = Template {
+    kind: TaskKind::Errand(Errand::OpenNomination),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["开始候选人报名", "Open the nominations"],
+        hint: ["业主可以自荐或推荐", "Owners can stand or recommend"],
+        button: ["去开始", "Open"],
+        screen: Screen::Poll(""),
+    },
+};
+
+pub(super) const PUBLISH_CANDIDATES: Template = Template {
+    kind: TaskKind::Errand(Errand::PublishCandidates),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["公布候选人", "Publish the candidates"],
+        hint: [
+            "报名都已经审查完；名单一公布，就不再收报名",
+            "All nominations are reviewed. Once the list is published, no more are taken",
+        ],
+        button: ["去公布名单", "Publish the list"],
+        screen: Screen::Poll("nominations/list"),
+    },
+};
+
+pub(super) const ANNOUNCE: Template = Template {
+    kind: TaskKind::Errand(Errand::Announce),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["发布会议公告", "Announce the meeting"],
+        hint: ["定下业主投票的时间", "Set the days on which the owners vote"],
+        button: ["去发布", "Announce"],
+        screen: Screen::Poll(""),
+    },
+};
+
+pub(super) const NAME_TRUSTEES: Template = Template {
+    kind: TaskKind::Errand(Errand::NameTrustees),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Vote,
+    wording: Wording {
+        title: ["指定计票受托人", "Name the trustees"],
+        hint: [
+            "他们分开保管手机票的钥匙，不是点纸票的计票人；不指定，投票就开始不了",
+            "They share the key to the phones' ballots, and are not the tellers. Without them the voting cannot begin",
+        ],
+        button: ["去指定", "Name them"],
+        screen: Screen::Poll("opening"),
+    },
+};
+
+pub(super) const LOCK_VOTERS: Template = Template {
+    kind: TaskKind::Errand(Errand::LockVoters),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Vote,
+    wording: Wording {
+        title: ["锁定名册", "Lock the voters"],
+        hint: ["锁定以后才能印投票通知单", "Only then can the slips be printed"],
+        button: ["去锁定", "Lock"],
+        screen: Screen::Poll("opening"),
+    },
+};
+
+pub(super) const MAKE_KEYS: Template = Template {
+    kind: TaskKind::Errand(Errand::MakeKeys),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Vote,
+    wording: Wording {
+        title: ["请计票受托人制作钥匙", "Have the trustees make their keys"],
+        hint: [
+            "每人在自己的电脑上打开链接来做；都做完了，才能开始投票",
+            "Each opens a link on their own computer. Until all have finished, the voting cannot begin",
+        ],
+        button: ["发链接、看进度", "Send links, see progress"],
+        screen: Screen::Poll("opening"),
+    },
+};
+
+pub(super) const MAKE_CREDENTIALS: Template = Template {
+    kind: TaskKind::Errand(Errand::MakeCredentials),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Vote,
+    wording: Wording {
+        title: ["导入制作方交回的文件", "Import the authority's file"],
+        hint: ["办好了，才能开始投票", "Without it the voting cannot begin"],
+        button: ["去导入", "Import"],
+        screen: Screen::Poll("opening"),
+    },
+};
+
+pub(super) const LOCK_OPENING: Template = Template {
+    kind: TaskKind::Errand(Errand::LockOpening),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Vote,
+    wording: Wording {
+        title: ["把受托人、名册和规则全部锁定", "Lock trustees, voters and rules"],
+        hint: [
+            "锁定以后谁也改不了；锁定了，才能开始投票",
+            "After that nobody can change them. Without it the voting cannot begin",
+        ],
+        button: ["去锁定", "Lock"],
+        screen: Screen::Poll("opening"),
+    },
+};
+
+pub(super) const CANCEL_LAPSED: Template = Template {
+    kind: TaskKind::Errand(Errand::CancelLapsed),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Vote,
+    wording: Wording {
+        title: ["取消没有开始投票的表决", "Cancel the vote that never began"],
+        hint: [
+            "投票时间已经过了。在“退回或取消”里取消，以后可以重新发起",
+            "Its days are over. Cancel it under “Go back or cancel”; it can be begun again",
+        ],
+        button: ["去取消", "Cancel it"],
+        screen: Screen::Poll(""),
+    },
+};
+
+pub(super) const DECIDE_OPENING: Template = Template {
+    kind: TaskKind::Errand(Errand::DecideOpening),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Vote,
+    wording: Wording {
+        title: ["决定投票是否照常开始", "Decide whether the voting begins"],
+        hint: ["投票不会自动开始", "It will not begin by itself"],
+        button: ["去决定", "Decide"],
+        screen: Screen::Poll(""),
+    },
+};
+
+pub(super) const AWAIT_NOTICE: Template = Template {
+    stakes: Stakes::Nothing,
+    wording: Wording {
+        title: ["公告贴晚了：等到{}再开始投票", "The notice was late: begin the voting on {}"],
+        hint: [
+            "到那天回来点“开始投票”，截止时间不变。不等的，须公开写明理由",
+            "Come back that day and begin it; its end does not move. Not to wait needs a public reason",
+        ],
+        button: ["看进度", "See the progress"],
+        screen: Screen::Poll(""),
+    },
+    ..DECIDE_OPENING
+};
+
+pub(super) const BEGIN_VOTING: Template = Template {
+    wording: Wording {
+        title: ["公告期已满：请开始投票", "The notice period is over: begin the voting"],
+        hint: [
+            "公告贴晚了，所以不会自动开始；截止时间不变",
+            "The notice was late, so it does not begin by itself. Its end does not move",
+        ],
+        button: ["去开始", "Begin"],
+        screen: Screen::Poll(""),
+    },
+    ..DECIDE_OPENING
+};
+
+pub(super) const NAME_TELLERS: Template = Template {
+    kind: TaskKind::Errand(Errand::NameTellers),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["为这次表决选两位计票人", "Choose two tellers for this vote"],
+        hint: ["他们清点纸质选票，和保管钥匙的受托人不是一回事", "They count the paper ballots; the key is with the trustees"],
+        button: ["去选计票人", "Choose the tellers"],
+        screen: Screen::Poll("staff"),
+    },
+};
+
+pub(super) const PRINT_PAPERS: Template = Template {
+    kind: TaskKind::Errand(Errand::PrintPapers),
+    area: Area::Poll,
+    roles: TELLER,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["印好纸质选票", "Print the paper ballots"],
+        hint: ["给不用手机的业主；还一张都没有印", "For owners without a phone; none is printed yet"],
+        button: ["去打印", "Print"],
+        screen: Screen::Poll("papers"),
+    },
+};
+
+pub(super) const SEAL_BOXES: Template = Template {
+    kind: TaskKind::Errand(Errand::SealBoxes),
+    area: Area::Poll,
+    roles: TELLER,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["核对交给业主的票，截止以前两人封箱", "Check the hand-overs, and seal the boxes before the end"],
+        hint: [
+            "交出去了却显示“还没交给业主”的，请到“收票台”补登；截止以后不能补，票就不能计入",
+            "Record any missing hand-over at the envelope desk. After the end that paper cannot count",
+        ],
+        button: ["看每一张票", "See the papers"],
+        screen: Screen::Poll("papers"),
+    },
+};
+
+/// Only a suggestion, because it may be that no owner wants paper.
+pub(super) const ASK_FOR_PAPERS: Template = Template {
+    kind: TaskKind::Errand(Errand::PrintPapers),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::Nothing,
+    wording: Wording {
+        title: ["请计票人印好纸质选票", "Have the tellers print paper ballots"],
+        hint: ["只有计票人能印，请他们用自己的账号登录", "Only they can, with their own accounts"],
+        button: ["看计票人是谁", "See who they are"],
+        screen: Screen::Poll("staff"),
+    },
+};
+
+pub(super) const REMIND_VOTERS: Template = Template {
+    kind: TaskKind::Errand(Errand::RemindVoters),
+    area: Area::Poll,
+    roles: CALLERS,
+    stakes: Stakes::Vote,
+    wording: Wording {
+        title: ["还差 {}，请安排上门提醒", "{} short: arrange visits"],
+        hint: ["到截止时不够三分之二，就不能形成有效决定", "Without two thirds at the end, nothing is decided"],
+        button: ["安排上门", "Arrange visits"],
+        screen: Screen::Poll("deliveries"),
+    },
+};
+
+pub(super) const EXTEND_VOTING: Template = Template {
+    kind: TaskKind::Errand(Errand::ExtendVoting),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["来不及的话，请延长投票", "If time is short, extend the voting"],
+        hint: ["只能延长一次，要在截止以前办", "It can be extended once, and only before its end"],
+        button: ["去延长", "Extend"],
+        screen: Screen::Poll("turnout?extend"),
+    },
+};
+
+pub(super) const FINISH_COUNT: Template = Template {
+    kind: TaskKind::Errand(Errand::FinishCount),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Vote,
+    wording: Wording {
+        title: ["完成计票", "Finish the count"],
+        hint: ["投票已经截止", "The voting has ended"],
+        button: ["看计票进展", "Follow the count"],
+        screen: Screen::Poll(""),
+    },
+};
+
+pub(super) const CALL_TELLERS: Template = Template {
+    kind: TaskKind::Errand(Errand::FinishCount),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Vote,
+    wording: Wording {
+        title: ["请计票人清点纸质选票", "Have the tellers count the paper ballots"],
+        hint: [
+            "公告过开箱时间的，按那个时间开箱；请他们用自己的账号登录",
+            "Open the boxes at the hour that was posted, if any. They sign in with their own accounts",
+        ],
+        button: ["看计票进展", "Follow the count"],
+        screen: Screen::Poll("count"),
+    },
+};
+
+pub(super) const CALL_TRUSTEES: Template = Template {
+    kind: TaskKind::Errand(Errand::FinishCount),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Vote,
+    wording: Wording {
+        title: ["请计票受托人签名、开票", "Have the trustees sign and decrypt the totals"],
+        hint: ["受托人在各自的电脑上做，做完就有结果", "Each does it on their own computer; then the result is there"],
+        button: ["看还在等谁", "See who is still to act"],
+        screen: Screen::Poll("result"),
+    },
+};
+
+pub(super) const PUBLISH_RESULT: Template = Template {
+    kind: TaskKind::Duty(Duty::PostResult),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["公布结果", "Publish the result"],
+        hint: ["计票已经完成", "The count is done"],
+        button: ["去公布", "Publish"],
+        screen: Screen::Poll(""),
+    },
+};
+
+pub(super) const MAKE_FINAL: Template = Template {
+    kind: TaskKind::Errand(Errand::MakeFinal),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["让结果生效", "Make the result final"],
+        hint: ["公示期已满，异议都已答复", "The period is over, and all objections are answered"],
+        button: ["去办理", "Resolve"],
+        screen: Screen::Poll(""),
+    },
+};
+
+/// The filing, with the row of the list of the elected marked.
+pub(super) const OFFICERS_SCREEN: &str = "filing?paper=members";
+
+pub(super) const UPLOAD_OFFICERS: Template = Template {
+    kind: TaskKind::Errand(Errand::UploadOfficers),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["上传写明主任、副主任的《当选名单》", "Upload the list that names the director and deputies"],
+        hint: ["备案要用，签字以后拍照上传", "The filing needs it, with signatures"],
+        button: ["去上传", "Upload"],
+        screen: Screen::Poll(OFFICERS_SCREEN),
+    },
+};
+
+pub(super) const PHOTOGRAPH_BOXES: Template = Template {
+    kind: TaskKind::Errand(Errand::UploadBoxPhotos),
+    area: Area::Poll,
+    roles: TELLER,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["上传开箱照片", "Upload the photos of the opening of the boxes"],
+        hint: ["备案要用", "The filing needs them"],
+        button: ["去上传", "Upload"],
+        screen: Screen::Poll("count"),
+    },
+};
+
+pub(super) const UPLOAD_BOX_PHOTOS: Template = Template {
+    kind: TaskKind::Errand(Errand::UploadBoxPhotos),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["上传开箱照片", "Upload the photos of the opening of the boxes"],
+        hint: ["备案要用；没有的，请向计票人要", "The filing needs them; ask the tellers"],
+        button: ["去上传", "Upload"],
+        screen: Screen::Poll("filing"),
+    },
+};
+
+pub(super) const RECORD_ANSWER: Template = Template {
+    kind: TaskKind::Errand(Errand::RecordAnswer),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::Nothing,
+    wording: Wording {
+        title: ["备案材料已经递交，等街道答复", "The filing is handed in, and waits for the office"],
+        hint: ["有了答复，请记下来", "Record its answer when it comes"],
+        button: ["去记下", "Record"],
+        screen: Screen::Poll("filing"),
+    },
+};
+
+/// The same wait, as the office sees it.
+pub(super) const REVIEW_FILING: Template = Template {
+    roles: &[Role::Supervisor],
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["小区记下已经递交备案材料，请答复", "The estate says that it has filed: answer it"],
+        hint: ["没有收到的，请告诉小区；您的答复由小区记下", "Tell the estate if nothing came. It records your answer"],
+        button: ["看材料", "See the papers"],
+        screen: Screen::Poll("filing"),
+    },
+    ..RECORD_ANSWER
+};
+
+pub(super) const CORRECT_FILING: Template = Template {
+    kind: TaskKind::Errand(Errand::CorrectFiling),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["按街道的要求补正备案材料", "Correct the filing as the office asks"],
+        hint: ["补好再交，交了以后记下来", "Hand it in again, and record that"],
+        button: ["备材料", "Prepare"],
+        screen: Screen::Poll("filing"),
+    },
+};
+
+pub(super) const RECORD_FILING: Template = Template {
+    kind: TaskKind::Errand(Errand::RecordFiling),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["公开“已经备案”", "Make the filing public"],
+        hint: ["已经准予备案，还差最后一步", "The office has accepted; one step is left"],
+        button: ["去办理", "Resolve"],
+        screen: Screen::Poll(""),
+    },
+};

@@ -1,0 +1,340 @@
+//! The tasks of one poll: its questions, its notices and what is counted. [`road`], [`doors`] and [`papers`] add theirs.
+
+use jiff::civil::Date;
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::duties::Duty;
+use yepiao_assembly::finding::Finding;
+use yepiao_assembly::notice::Kind;
+use yepiao_assembly::plan::History;
+use yepiao_election::language::Text;
+use yepiao_election::outcome::Subject;
+use yepiao_election::package::AgendaItem;
+use yepiao_election::rules::Ruled;
+use yepiao_store::Millis;
+use yepiao_store::accounts::community;
+use yepiao_store::governance::duty_tick::DutyHolder;
+
+use crate::accounts::committee::{self, PollPurpose};
+use crate::accounts::roles::Role;
+use crate::base::law;
+use crate::governance::duties::{self, OpenDuty};
+use crate::upkeep::tasks::backlog_words::describe_backlog;
+use crate::upkeep::tasks::backlogs::{self, BacklogKind, PollBacklogs};
+use crate::upkeep::tasks::kind::TaskKind;
+use crate::upkeep::tasks::objections::date_objections;
+use crate::upkeep::tasks::petitions::{self, PetitionPlan};
+use crate::upkeep::tasks::task::{Stakes, Task};
+use crate::upkeep::tasks::{doors, papers, poll_words as words, road, seats};
+use crate::voting::casting::requests;
+use crate::voting::notices::{self, PostingStatus, RequiredNotice};
+use crate::voting::polls::{self, Poll};
+use crate::voting::{nominations, review};
+use crate::{Context, Error, Result, Right};
+
+/// The count's task comes first, but ends the time for these records.
+const DELIVERIES_FIRST: Text = [
+    "计票完成以后就不能再补送达记录；送到了还没登记的，请先登记。",
+    "Deliveries cannot be recorded after the count, so record them first.",
+];
+
+const NOTICE_TOO_LATE: Text =
+    ["该贴的时候已经过了；现在补上只是留档", "Its time has passed; doing it now only completes the record"];
+
+const PERIOD_WAITS: Text = [
+    "现在贴仍然有效。公示期按贴好的日子算，贴得越晚，下一步就越晚。",
+    "It is still valid if you hang it now. Its period follows the day of hanging, so the next step moves with it.",
+];
+
+/// Whether [`list_poll_tasks`] lists the duty.
+pub(super) const fn is_about_result(duty: Duty) -> bool {
+    matches!(duty, Duty::PostResult | Duty::FileResult | Duty::ReportDecision)
+}
+
+/// Whether the poll will fulfil the duty as soon as it is public.
+pub(super) fn is_draft_for(poll: &Poll, duty: Duty) -> bool {
+    let settles_company = matches!(duty, Duty::VoteOnContract | Duty::ChooseCompany)
+        && poll.items.iter().any(|item| item.subject() == Subject::PropertyCompany);
+    let fills_seats = PollPurpose::of_election(&poll.items).is_some_and(|purpose| purpose.fulfils(duty));
+    poll.row.public_since.is_none() && (settles_company || fills_seats)
+}
+
+/// Whether the poll was begun on the petition that the duty arises from.
+pub(super) fn is_answer_to(poll: &Poll, open_duty: &OpenDuty) -> bool {
+    open_duty.duty == Duty::AnswerPetition && poll.origin.petition_id.as_ref() == Some(&open_duty.subject)
+}
+
+/// The date of the task to file a poll's result, with its source. `None` if there is no such task.
+pub fn find_filing_deadline(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Ruled<Date>>> {
+    let estate = community::by_id(ctx.conn, &poll.row.community_id)?.ok_or(Error::NotFound)?;
+    let poll_duties = duties::list_poll_duties(law::of_community(&estate)?, poll)?;
+    let open_duties = duties::list_duties_of(ctx, DutyHolder::Committee, &estate, poll_duties)?;
+    Ok(find_duty(&open_duties, poll, &[Duty::FileResult, Duty::ReportDecision]).map(|open_duty| open_duty.due.clone()))
+}
+
+/// What is known about a poll before its tasks are worked out.
+pub(super) struct PollFacts<'f> {
+    pub(super) poll: &'f Poll,
+    pub(super) counted: &'f PollBacklogs,
+    /// The open duties of the whole estate.
+    pub(super) duties: &'f [OpenDuty],
+    /// `None` in a rehearsal, which needs no notices and waits for no period.
+    pub(super) history: Option<History>,
+    pub(super) today: Date,
+}
+
+impl PollFacts<'_> {
+    pub(super) fn has_backlog(&self, kind: BacklogKind) -> bool {
+        self.counted.tasks.iter().any(|backlog| backlog.kind == kind)
+    }
+
+    /// Whether the announced last day for nominations has not passed.
+    pub(super) fn is_nomination_running(&self) -> bool {
+        self.history.as_ref().and_then(|history| history.nomination_until).is_some_and(|day| self.today <= day)
+    }
+
+    /// Whether the chair's next step has to wait for a notice or for an answer.
+    pub(super) fn is_step_held(&self) -> bool {
+        let is_missing = |notice: &RequiredNotice| notice.phase == self.poll.phase() && !notice.is_posted();
+        self.has_backlog(BacklogKind::Objections)
+            || (self.history.is_some() && self.counted.required_notices.iter().any(is_missing))
+    }
+}
+
+/// Lists a poll's tasks in the order in which they are best done. `is_recalled` says that it asks for the caller's recall.
+pub(super) fn list_poll_tasks(
+    ctx: &mut Context<'_>,
+    counted: &PollBacklogs,
+    duties: &[OpenDuty],
+    is_recalled: bool,
+) -> Result<Vec<Task>> {
+    let (poll, access) = (&counted.poll, &counted.access);
+    let history = polls::read_history(ctx, poll)?;
+    let facts = PollFacts { poll, counted, duties, history, today: polls::local_day(poll, ctx.now)? };
+    let oversees = access.has_right(Right::SeeTerm);
+    let petition_note = facts.history.as_ref().and_then(|history| petitions::recall_limit(poll, history, ctx.now));
+    if let Some(mut task) = find_lapse_task(poll, ctx.now)? {
+        task.details.extend(petition_note);
+        return Ok(vec![task.with_poll(poll).offer_to(if is_recalled { &[] } else { access.roles() })]);
+    }
+    let mut tasks = Vec::from_iter(find_question_task(poll));
+    if oversees {
+        tasks.extend(seats::find_seat_task(ctx, poll)?);
+    }
+    if oversees || access.roles().contains(&Role::Canvasser) {
+        tasks.extend(doors::list_door_tasks(ctx, &facts)?);
+    }
+    tasks.extend(list_notice_tasks(&facts, ctx.now)?);
+    if oversees && facts.history.is_some() && poll.phase() <= Phase::Open {
+        tasks.extend(notices::list_unposted_corrections(ctx, poll)?.iter().map(|id| describe_correction(id)));
+    }
+    tasks.extend(list_counted_tasks(ctx, &facts)?);
+    if oversees {
+        let lacks_deliveries = tasks.iter().any(|task| task.kind == TaskKind::Backlog(BacklogKind::Deliveries));
+        for mut task in road::list_road_tasks(ctx, &facts)? {
+            if lacks_deliveries && poll.phase() == Phase::Closed {
+                task.details.push(DELIVERIES_FIRST.map(str::to_owned));
+            }
+            task.details.extend(road::describe_group_limit(&facts));
+            tasks.push(task);
+        }
+    }
+    if tasks.iter().all(|task| task.kind != words::NAME_TELLERS.kind) {
+        tasks.extend(papers::find_paper_task(ctx, &facts)?);
+    }
+    tasks.extend(papers::find_sealing_task(ctx, &facts)?);
+    tasks.extend(papers::find_box_photo_task(ctx, &facts)?);
+
+    if let Some(task) = tasks.iter_mut().find(|task| task.stakes == Stakes::Vote) {
+        task.details.extend(petition_note);
+    }
+
+    let mut roles = access.roles().to_vec();
+    let leads_election = access.has_right(Right::Prepare) && poll.election().is_some() && !poll.has_ended();
+    // Somebody whom a poll is about would be refused whatever they did in it.
+    if is_recalled || (leads_election && nominations::is_nominee(ctx, poll, &access.caller().account)?) {
+        roles.clear();
+    }
+    let draft_duty = duties.iter().find(|open_duty| is_draft_for(poll, open_duty.duty));
+    let petition_plan = facts.history.as_ref().map(|history| PetitionPlan::of_poll(poll, history)).transpose()?.flatten();
+    let finish = |task: Task| {
+        let task = task.with_deadline(draft_duty.map(|open_duty| &open_duty.due)).with_poll(poll).offer_to(&roles);
+        match &petition_plan {
+            Some(plan) => plan.adapt_task(task, poll.phase()),
+            None => task,
+        }
+    };
+    Ok(tasks.into_iter().map(finish).collect())
+}
+
+/// The only task of a poll whose days of voting have passed without its opening.
+pub(super) fn find_lapse_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
+    let end = poll.course.ends().filter(|_| poll.has_lapsed(now));
+    let last_day = end.map(|end| find_last_day(poll, end)).transpose()?;
+    Ok(last_day.map(|day| Task { waits_since: Some(day), ..words::CANCEL_LAPSED.build() }))
+}
+
+/// What is wrong with the questions in such a way that a step would be refused.
+fn find_question_fault(poll: &Poll) -> Option<Text> {
+    let lacks_offers = |item: &AgendaItem| matches!(item, AgendaItem::Choice(choice) if choice.offers.len() < 2);
+    if poll.items.is_empty() {
+        Some(["还没有要表决的事项", "There is nothing to vote on yet"])
+    } else if polls::check_no_gaps(poll).is_err() {
+        Some(["还有标着“请填写”的地方", "Some marked gaps are not filled in"])
+    } else {
+        poll.items.iter().any(lacks_offers).then_some(["至少要有两个方案", "A choice needs at least two offers"])
+    }
+}
+
+pub(super) fn find_question_task(poll: &Poll) -> Option<Task> {
+    if poll.phase() >= Phase::Announced {
+        return None;
+    }
+    let fault = find_question_fault(poll).map(|fault| fault.map(str::to_owned));
+    let hint = fault.or_else(|| review::list_text_findings(poll).first().map(Finding::words))?;
+    let stakes = if poll.phase() == Phase::Draft { Stakes::Usual } else { Stakes::High };
+    Some(Task { hint, stakes, ..words::FINISH_QUESTIONS.build() })
+}
+
+fn list_notice_tasks(facts: &PollFacts<'_>, now: Millis) -> Result<Vec<Task>> {
+    let (poll, mut tasks) = (facts.poll, Vec::new());
+    for notice in facts.counted.required_notices.iter().filter(|notice| !notice.is_posted()) {
+        let is_frozen = matches!(notice.status, PostingStatus::Unposted { .. });
+        let task = describe_notice(notice.kind, is_frozen);
+        let is_late = notice.phase < poll.phase();
+        let Some(history) = facts.history.as_ref().filter(|_| !is_late || poll.phase() <= Phase::Open) else {
+            // In a rehearsal, and for the earlier notices after the voting, hanging it now makes up for nothing.
+            let hint = if is_late { NOTICE_TOO_LATE.map(str::to_owned) } else { task.hint.clone() };
+            tasks.push(Task { hint, stakes: Stakes::Nothing, ..task });
+            continue;
+        };
+        let mut task = task.with_due(review::find_posting_day(poll, history, (notice.kind, notice.phase))?);
+        task.details.extend(petitions::explain_posting_day(poll, history, notice.phase, task.due));
+        tasks.push(match (notice.kind, poll.phase()) {
+            (Kind::Meeting, Phase::Announced) => urge_meeting_notice(task, poll, now)?,
+            (_, Phase::Draft) => task.with_stakes(Stakes::Usual),
+            (Kind::Roll | Kind::Candidates, _) if !is_late && task.due.is_some_and(|due| due < facts.today) => {
+                task.details.push(PERIOD_WAITS.map(str::to_owned));
+                task
+            }
+            _ => task,
+        });
+    }
+    Ok(tasks)
+}
+
+/// Owners who read only the boards go on believing the old notice until its correction hangs.
+fn describe_correction(id: &str) -> Task {
+    Task { screen: format!("notices/{id}"), ..words::POST_NOTICE.build().with_words(Kind::Correction.names()).with_subject(id) }
+}
+
+fn describe_notice(kind: Kind, is_frozen: bool) -> Task {
+    let template = if is_frozen { words::POST_NOTICE } else { words::WRITE_NOTICE };
+    template.build().with_words(kind.names()).with_subject(kind.word())
+}
+
+fn urge_meeting_notice(mut task: Task, poll: &Poll, now: Millis) -> Result<Task> {
+    task.details.extend(road::describe_late_notice(poll, now)?);
+    Ok(Task { stakes: Stakes::Vote, law: Some(poll.rules.rules().notice_days.with_value(())), ..task })
+}
+
+/// The task for the meeting's notice of an announced poll, from the poll alone.
+pub(super) fn find_meeting_notice_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
+    let notice = poll.notice.as_ref().filter(|_| poll.phase() == Phase::Announced && polls::notice_posted_since(poll).is_none());
+    let Some(notice) = notice else { return Ok(None) };
+    let task = describe_notice(Kind::Meeting, notice.is_frozen()).with_due(review::find_meeting_posting_day(poll)?);
+    urge_meeting_notice(task, poll, now).map(Some)
+}
+
+/// The tasks that are only counted: objections, nominations, requests and the tellers' work.
+fn list_counted_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
+    let (poll, mut tasks) = (facts.poll, Vec::new());
+    for backlog in facts.counted.tasks.iter().filter(|backlog| backlog.kind != BacklogKind::Deliveries) {
+        let task = match backlog.kind {
+            BacklogKind::Nominations => describe_reviews(ctx, facts, backlog.count)?,
+            kind => describe_backlog(kind, backlog.count),
+        };
+        let Some(task) = task else { continue };
+        let waits_since = backlog.oldest_at.map(|at| polls::local_day(poll, at)).transpose()?;
+        let task = match backlog.due {
+            Some(until) => papers::warn_of_envelopes(road::date_count(task, poll)?, poll, until),
+            None if backlog.kind == BacklogKind::VoterRequests => {
+                let due = backlog.oldest_at.map(|at| polls::local_day(poll, requests::due_at(poll, at))).transpose()?;
+                Task { due, waits_since, ..task }
+            }
+            None => Task { waits_since, ..task },
+        };
+        let is_objections = backlog.kind == BacklogKind::Objections;
+        tasks.push(if is_objections { date_objections(task, poll, facts.duties, ctx.now)? } else { task });
+    }
+    Ok(tasks)
+}
+
+/// Two people review each nomination. The caller's task counts those that they can still act on; the others wait for a colleague.
+fn describe_reviews(ctx: &mut Context<'_>, facts: &PollFacts<'_>, waiting: i64) -> Result<Option<Task>> {
+    let done = nominations::count_left_to_others(ctx, facts.poll, &facts.counted.access.caller().account)?;
+    let left = waiting.saturating_sub(i64::try_from(done)?);
+    if left > 0 {
+        return Ok(describe_backlog(BacklogKind::Nominations, left));
+    }
+    let Some(task) = describe_backlog(BacklogKind::Nominations, waiting) else { return Ok(None) };
+    let title = [format!("{waiting} 份报名等同事审查"), format!("Nominations that wait for a colleague: {waiting}")];
+    let community = facts.poll.row.community_id.as_str();
+    // An estate without a committee has a task of its own for that.
+    if backlogs::lacks_colleague(ctx, community)? && committee::find_current(ctx, community)?.is_some() {
+        return Ok(Some(Task {
+            title,
+            hint: [
+                "要两个人审查，现在只有您一个账号；请邀请一位不参选的委员加入",
+                "It takes two, and yours is the only account. Invite a member who does not stand",
+            ]
+            .map(str::to_owned),
+            button: ["去邀请", "Invite"],
+            screen: "term".to_owned(),
+            is_screen_of_poll: false,
+            ..task
+        }));
+    }
+    // After the deadline, the list of candidates waits for this.
+    Ok(Some(Task {
+        title,
+        hint: ["现在要另一位同事登录来办，请提醒他", "It is a colleague's turn; please remind one"].map(str::to_owned),
+        button: ["看报名情况", "See the nominations"],
+        stakes: if facts.is_nomination_running() { Stakes::Nothing } else { task.stakes },
+        ..task
+    }))
+}
+
+pub(super) fn find_duty<'d>(duties: &'d [OpenDuty], poll: &Poll, kinds: &[Duty]) -> Option<&'d OpenDuty> {
+    duties.iter().find(|open_duty| kinds.contains(&open_duty.duty) && open_duty.subject == poll.row.id)
+}
+
+/// The day that ends with `end`, or in which it lies.
+pub(super) fn find_last_day(poll: &Poll, end: Millis) -> Result<Date> {
+    polls::local_day(poll, end.saturating_sub(1))
+}
+
+/// The day before the voting begins, by which everything has to be ready, unless it was announced on its first day.
+pub(super) fn find_eve_of_voting(poll: &Poll) -> Result<Option<Date>> {
+    let Some(meeting) = poll.course.announced() else { return Ok(None) };
+    // After a late notice, nothing is needed before the start that the owners were told, even once that has passed.
+    let start = poll.find_expected_start(meeting.at).map_or_else(|| polls::local_day(poll, meeting.opens), Ok)?;
+    let eve = start.yesterday().ok();
+    Ok(eve.max(Some(polls::local_day(poll, meeting.at)?)))
+}
+
+/// The day for what the voting needs from its start, but can still get while it runs.
+pub(super) fn find_readiness_day(poll: &Poll) -> Result<Option<Date>> {
+    if poll.phase() == Phase::Announced {
+        return find_eve_of_voting(poll);
+    }
+    poll.course.ends().map(|end| find_last_day(poll, end)).transpose()
+}
+
+/// Once the voting runs, such a task's date is only the last chance, and must not be read as time to spare.
+pub(super) fn urge_during_voting(mut task: Task, poll: &Poll) -> Task {
+    if poll.phase() == Phase::Open {
+        let [zh, en] = &task.hint;
+        task.hint = [format!("投票已经开始，请马上办。{zh}"), format!("Voting has begun, so do it now. {en}")];
+    }
+    task
+}

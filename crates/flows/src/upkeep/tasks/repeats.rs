@@ -1,0 +1,65 @@
+//! What follows when an election gives nobody a seat.
+
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::duties::Duty;
+
+use crate::accounts::committee::{PollPurpose, StoredTerm};
+use crate::governance::duties::OpenDuty;
+use crate::upkeep::tasks::days::count_days;
+use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template, Wording};
+use crate::voting::polls::{self, Poll};
+use crate::voting::repeat::{self, Repeat};
+use crate::{Context, Result};
+
+/// For so many days after its end, a committee is led back to a failed election. Later, seats and nominations will have changed.
+const FOLLOW_UP_DAYS: i64 = 90;
+
+pub(super) const ELECT_AGAIN: Template = Template {
+    kind: TaskKind::Errand(Errand::ElectAgain),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["这次选举没有成功：请重新选举", "The election has failed: hold it again"],
+        hint: [
+            "原来的事项和报名不用重填，各项公示要重走一遍",
+            "Its questions and nominations are kept, but every publication is repeated",
+        ],
+        button: ["去重新选举", "Begin again"],
+        screen: Screen::Poll(""),
+    },
+};
+
+pub(super) fn has_failed(poll: &Poll) -> bool {
+    poll.phase() >= Phase::Published && poll.has_elected_nobody()
+}
+
+/// The task to repeat an election. In an estate with a term it takes the place and the date of the duty to begin one.
+pub(super) fn find_repeat_task(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    duties: &[OpenDuty],
+    term: Option<&StoredTerm>,
+) -> Result<Option<Task>> {
+    if !has_failed(poll) || repeat::find_repeat(ctx, poll)? != Repeat::Possible {
+        return Ok(None);
+    }
+    let task = ELECT_AGAIN.build().with_poll(poll);
+    if term.is_none() {
+        let words = [
+            "筹备组还能不能接着办、要不要延期，筹备组和街道要先商量。",
+            "The preparatory group and the street office should first agree whether the group goes on, and for how long.",
+        ];
+        return Ok(Some(Task { details: vec![words.map(str::to_owned)], ..task }));
+    }
+    let (ended_on, today) = (polls::local_day(poll, poll.course.ends().unwrap_or(ctx.now))?, polls::local_day(poll, ctx.now)?);
+    let open_duty = duties.iter().find(|open_duty| stands_for(poll, open_duty, term));
+    Ok(open_duty.filter(|_| count_days(ended_on, today) <= FOLLOW_UP_DAYS).map(|duty| task.with_deadline(Some(&duty.due))))
+}
+
+/// Whether to repeat the poll is the way to fulfil the duty. A seat that an alternate can take needs no election.
+pub(super) fn stands_for(poll: &Poll, open_duty: &OpenDuty, term: Option<&StoredTerm>) -> bool {
+    let has_alternate = open_duty.duty == Duty::FillSeat && term.is_some_and(|stored| stored.term.next_alternate().is_some());
+    !has_alternate && PollPurpose::of_election(&poll.items).is_some_and(|purpose| purpose.fulfils(open_duty.duty))
+}

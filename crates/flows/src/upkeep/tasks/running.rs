@@ -1,0 +1,262 @@
+//! What is under way in an estate (正在进行): its polls, named lists and committee meetings, each in a line.
+
+use jiff::civil::Date;
+use yepiao_assembly::convener::Convener;
+use yepiao_assembly::course::{LegalPeriod, Phase};
+use yepiao_assembly::list::Purpose;
+use yepiao_assembly::meeting::words;
+use yepiao_election::language::Text;
+use yepiao_election::weight::Weight;
+use yepiao_store::accounts::community::Community;
+use yepiao_store::governance::meeting::MeetingState;
+use yepiao_store::governance::{duty, named_list};
+use yepiao_store::upkeep::task;
+
+use crate::accounts::committee::StoredTerm;
+use crate::accounts::communities;
+use crate::governance::lists::NamedList;
+use crate::governance::meetings;
+use crate::upkeep::tasks::backlogs::PollBacklogs;
+use crate::upkeep::tasks::days::{describe_holiday, fill_day};
+use crate::upkeep::tasks::petitions::PetitionPlan;
+use crate::upkeep::tasks::polls::find_last_day;
+use crate::upkeep::tasks::repeats;
+use crate::voting::casting::turnout::Turnout;
+use crate::voting::polls::{self, Poll};
+use crate::voting::timeline::{self, PhaseProgress};
+use crate::{CommunityAccess, Context, Result, Right};
+
+/// The stages of a poll's bar. Only an election has those of the candidates.
+const STAGES: [Phase; 9] = [
+    Phase::RollPublished,
+    Phase::Nominating,
+    Phase::CandidatesPublished,
+    Phase::Announced,
+    Phase::Open,
+    Phase::Closed,
+    Phase::Published,
+    Phase::Final,
+    Phase::Filed,
+];
+
+pub struct RunningPoll {
+    pub id: String,
+    pub title: String,
+    pub phase: Phase,
+    /// Whether the preparatory group convenes it.
+    pub is_first: bool,
+    /// The id of the petition that it answers.
+    pub petition: Option<String>,
+    /// How many of its stages it has reached.
+    pub stage: usize,
+    pub stage_count: usize,
+    pub tag: Text<String>,
+    /// What it waits for.
+    pub note: Text<String>,
+    /// While it is open: the turnout so far, and the least that makes it valid.
+    pub turnout: Option<(Turnout, Weight)>,
+}
+
+pub struct RunningList {
+    pub id: String,
+    pub title: String,
+    pub purpose: Purpose,
+    /// `None` until it takes answers.
+    pub(super) last_day: Option<Date>,
+    pub note: Text<String>,
+}
+
+pub struct RunningMeeting {
+    pub id: String,
+    pub title: String,
+    pub tag: Text,
+    /// Its hour and place.
+    pub note: String,
+}
+
+/// A phase's tag, its note if the day is known, and its note otherwise.
+const fn describe_phase(phase: Phase) -> [Text; 3] {
+    const ON_DISPLAY: Text = ["公示到 {}", "On display until {}"];
+    const PERIOD_OVER: Text = ["可以进行下一步", "The next step comes now"];
+    const fn undated(tag: Text, note: Text) -> [Text; 3] {
+        [tag, note, note]
+    }
+    match phase {
+        Phase::Draft => undated(["准备中", "in preparation"], ["名册还没有公布", "The roll is not published yet"]),
+        Phase::RollPublished => [["名册公示", "roll published"], ON_DISPLAY, PERIOD_OVER],
+        Phase::Nominating => [
+            ["报名中", "nominations"],
+            ["报名到 {}", "Nominations until {}"],
+            ["公布候选人以前，还可以报名", "Open until the candidates are published"],
+        ],
+        Phase::CandidatesPublished => [["候选人公示", "candidates published"], ON_DISPLAY, PERIOD_OVER],
+        Phase::Announced => undated(["公告中", "announced"], ["{}开始投票", "The voting begins on {}"]),
+        Phase::Open => [["投票中", "voting"], ["投票到 {}", "Voting until {}"], ["投票即将截止", "The voting is about to end"]],
+        Phase::Closed => undated(["计票阶段", "counting"], ["投票已经截止", "The voting has ended"]),
+        Phase::Counted => undated(["已计票", "counted"], ["结果还没有公布", "The result is not published yet"]),
+        Phase::Published => [["结果公示", "result published"], ON_DISPLAY, ["结果还没有生效", "The result is not final yet"]],
+        Phase::Final => undated(["已生效", "final"], ["结果已经生效", "The result is final"]),
+        Phase::Filed => undated(["已备案", "filed"], ["这次表决已经办完", "This vote is finished"]),
+        Phase::Cancelled => undated(["已取消", "cancelled"], ["这次表决已经取消", "This vote was cancelled"]),
+    }
+}
+
+/// How many of its stages a poll has reached, and how many it has.
+pub(crate) fn count_stages(poll: &Poll) -> (usize, usize) {
+    let stages = STAGES.iter().filter(|stage| match stage {
+        Phase::Nominating | Phase::CandidatesPublished => poll.election().is_some(),
+        Phase::Filed => !poll.has_decided_nothing(),
+        _ => true,
+    });
+    (stages.clone().filter(|stage| **stage <= poll.phase()).count(), stages.count())
+}
+
+pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today: Date) -> Result<RunningPoll> {
+    let (poll, phase) = (&counted.poll, counted.poll.phase());
+    let (stage, stage_count) = count_stages(poll);
+    let expected_start = poll.find_expected_start(ctx.now);
+    let day = match poll.course.announced().filter(|_| phase == Phase::Announced) {
+        Some(meeting) => expected_start.or(Some(polls::local_day(poll, meeting.opens)?)),
+        None => counted.until.map(|end| find_last_day(poll, end)).transpose()?,
+    };
+    let [tag, dated, undated] = match describe_phase(phase) {
+        [_, dated, undated] if poll.has_decided_nothing() => [["没有形成决定", "nothing decided"], dated, undated],
+        [_, dated, undated] if repeats::has_failed(poll) => [["没有选出委员", "nobody elected"], dated, undated],
+        words => words,
+    };
+    let awaits_notice = matches!(phase, Phase::RollPublished | Phase::CandidatesPublished | Phase::Published)
+        && counted.required_notices.iter().any(|notice| notice.phase == phase && !notice.is_posted());
+    let has_lapsed = poll.has_lapsed(ctx.now);
+    let note = match day {
+        _ if has_lapsed => {
+            ["投票时间已经过了，投票没有开始", "The days of voting have passed, and it never began"].map(str::to_owned)
+        }
+        // Nobody should rely on a day that will move.
+        _ if awaits_notice => ["公告贴好以后才开始算公示期", "The period begins once the notice hangs"].map(str::to_owned),
+        _ if phase == Phase::Final && poll.has_decided_nothing() => {
+            ["公示期已满", "The time to object is over"].map(str::to_owned)
+        }
+        _ if phase == Phase::Final && repeats::has_failed(poll) => {
+            ["通过的其他事项已经生效", "The other decisions are final"].map(str::to_owned)
+        }
+        Some(day) if expected_start.is_some() => {
+            fill_day(["公告贴晚了，预计{}开始投票", "The notice was late; the voting is expected on {}"], day, today)
+        }
+        Some(day) if phase == Phase::Announced && day < today => {
+            fill_day(["原定{}开始投票，现在还没有开始", "The voting was to begin on {}, and has not"], day, today)
+        }
+        Some(day) if poll.find_late_notice(ctx.now).is_some() => fill_day(
+            [
+                "原定{}开始投票；公告没有按时贴好，不会自动开始",
+                "Planned for {}; the notice was late, so it will not begin by itself",
+            ],
+            day,
+            today,
+        ),
+        Some(day) => {
+            let additions = [explain_period_end(poll), describe_petition_day(ctx, poll)?].into_iter().flatten();
+            additions.fold(fill_day(dated, day, today), |[zh, en], [more_zh, more_en]| [zh + &more_zh, en + &more_en])
+        }
+        None => undated.map(str::to_owned),
+    };
+    let shows_turnout = phase == Phase::Open && counted.access.has_right(Right::SeeTurnout);
+    let turnout = match shows_turnout.then(|| timeline::load_phase_progress(ctx, poll)).transpose()?.flatten() {
+        Some(PhaseProgress::Voting { turnout, required_turnout }) => Some((turnout, required_turnout)),
+        Some(PhaseProgress::Counting { .. }) | None => None,
+    };
+    Ok(RunningPoll {
+        id: poll.row.id.clone(),
+        title: poll.title_with_extent(),
+        phase,
+        is_first: poll.origin.convener == Convener::PreparatoryGroup,
+        petition: poll.origin.petition_id.clone(),
+        stage,
+        stage_count,
+        tag: match phase {
+            Phase::Open if day.is_some() => note.clone(),
+            _ if has_lapsed => ["过期未举行", "never began"].map(str::to_owned),
+            _ => tag.map(str::to_owned),
+        },
+        note,
+        turnout,
+    })
+}
+
+/// Names the holiday that makes the present period longer than its notice says in days.
+fn explain_period_end(poll: &Poll) -> Option<Text<String>> {
+    let rules = poll.rules.rules();
+    let (period, length) = match poll.phase() {
+        Phase::RollPublished => (LegalPeriod::Roll, rules.roll_publish_days.value),
+        Phase::CandidatesPublished => (LegalPeriod::Candidates, rules.candidate_publish_days.value),
+        Phase::Published => (LegalPeriod::ResultComment, rules.result_comment_days.value),
+        _ => return None,
+    };
+    let (calendar, began) = (&rules.calendar.value, poll.timetable().into_iter().find(|dates| dates.period == period)?.began);
+    describe_holiday(calendar, calendar.date_at(began).ok()?, length)
+}
+
+/// A poll that waits has no task, and a petition may leave it only one day for its next step.
+fn describe_petition_day(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Text<String>>> {
+    if poll.origin.petition_id.is_none() {
+        return Ok(None);
+    }
+    let Some(history) = polls::read_history(ctx, poll)? else { return Ok(None) };
+    Ok(PetitionPlan::of_poll(poll, &history)?.map(|plan| plan.describe_next_day()))
+}
+
+/// The committee's meetings that are still to be held, the next one first. One that is past has a task instead.
+pub(super) fn list_coming_meetings(ctx: &mut Context<'_>, stored_term: &StoredTerm, today: Date) -> Result<Vec<RunningMeeting>> {
+    let mut rows = duty::list_meetings(ctx.conn, &[stored_term.community.as_str()], &[stored_term.id.as_str()])?;
+    rows.sort_by(|one, other| (&one.day, &one.id).cmp(&(&other.day, &other.id)));
+    let mut coming = Vec::new();
+    for row in rows {
+        let tag = match row.state {
+            MeetingState::Draft => ["议程还没有公告", "agenda not posted"],
+            MeetingState::Called => ["议程已公告", "agenda posted"],
+            MeetingState::Held | MeetingState::Posted | MeetingState::Cancelled => continue,
+        };
+        let day = meetings::parse_stored_day(&row.day)?;
+        if today <= day {
+            let plan = meetings::parse_stored_plan(&row.plan)?;
+            coming.push(RunningMeeting {
+                id: row.id,
+                title: words::title(day),
+                tag,
+                note: format!("{} {}", plan.time, plan.place),
+            });
+        }
+    }
+    Ok(coming)
+}
+
+/// The staff's lists that are announced or take answers, the one that ends first in front.
+pub(super) fn list_running_lists(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    community: &Community,
+) -> Result<Vec<RunningList>> {
+    if !access.has_right(Right::SeeLines) && !access.has_right(Right::EnterLines) {
+        return Ok(Vec::new());
+    }
+    let (today, mut lists) = (communities::local_date(community, ctx.now)?, Vec::new());
+    for row in task::list_running_lists(ctx.conn, &community.id, ctx.now)? {
+        let Some((opens_at, closes_at)) = row.opens_at.zip(row.closes_at) else { continue };
+        let last_day = communities::local_date(community, closes_at.saturating_sub(1))?;
+        let note = if ctx.now < opens_at {
+            fill_day(["{}开始", "Begins on {}"], communities::local_date(community, opens_at)?, today)
+        } else {
+            let count = named_list::count_lines(ctx.conn, &row.id)?;
+            let [zh, en] = fill_day(["{}截止", "ends on {}"], last_day, today);
+            [format!("已收到 {count} 份，{zh}"), format!("Received: {count}; {en}")]
+        };
+        let NamedList { row, content, .. } = NamedList::from_row(row)?;
+        lists.push(RunningList {
+            id: row.id,
+            title: content.title,
+            purpose: row.purpose,
+            last_day: (opens_at <= ctx.now).then_some(last_day),
+            note,
+        });
+    }
+    Ok(lists)
+}

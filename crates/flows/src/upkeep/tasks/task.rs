@@ -1,0 +1,265 @@
+//! One task: its words, its date, who may do it and where, and how urgent it is.
+
+use jiff::civil::Date;
+use yepiao_assembly::duties::Duty;
+use yepiao_assembly::term::Member;
+use yepiao_election::language::Text;
+use yepiao_election::rules::Ruled;
+use yepiao_store::voting::poll_step::StepAction;
+
+use crate::accounts::roles::Role;
+use crate::upkeep::tasks::kind::TaskKind;
+use crate::upkeep::tasks::{days, duty_words};
+use crate::voting::polls::Poll;
+
+/// A task is due soon this many days before its date.
+pub(super) const SOON_DAYS: i64 = 7;
+/// A task without a date is due soon once it has waited this many days.
+const LONG_WAIT_DAYS: i64 = 2;
+
+pub(super) const CHAIR: &[Role] = &[Role::Chair];
+pub(super) const GROUP: &[Role] = &[Role::Chair, Role::Member];
+pub(super) const SUPERVISOR: &[Role] = &[Role::Supervisor];
+pub(super) const TELLER: &[Role] = &[Role::Teller];
+/// Those who call at the owners' doors, or arrange that.
+pub(super) const CALLERS: &[Role] = &[Role::Chair, Role::Member, Role::Canvasser];
+
+/// What a task is about.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Area {
+    Poll,
+    List,
+    Term,
+    Meeting,
+    Board,
+    Issue,
+    Petition,
+    Roll,
+    Estate,
+}
+
+/// How soon a task has to be done, most urgent first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, serde::Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Urgency {
+    /// A voting or a count stands still, or will within days.
+    Blocking,
+    Overdue,
+    Soon,
+    Normal,
+    /// A suggestion, or news.
+    Optional,
+}
+
+/// What is lost if a task is left undone. Together with the date, this gives its urgency.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Stakes {
+    /// The voting or the count cannot go on.
+    Vote,
+    /// Owners wait for it.
+    High,
+    Usual,
+    Nothing,
+}
+
+/// The path of a screen of the desk, below the estate or below the task's poll.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Screen {
+    Estate(&'static str),
+    Poll(&'static str),
+}
+
+/// The fixed words of a kind of task. `{}` in the title stands for a count or a name.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Wording {
+    pub(super) title: Text,
+    pub(super) hint: Text,
+    pub(super) button: Text,
+    pub(super) screen: Screen,
+}
+
+/// Everything about a kind of task that does not depend on the facts.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Template {
+    pub(super) kind: TaskKind,
+    pub(super) area: Area,
+    pub(super) roles: &'static [Role],
+    pub(super) stakes: Stakes,
+    pub(super) wording: Wording,
+}
+
+impl Template {
+    pub(super) fn build(self) -> Task {
+        Task::new(self.kind, self.area, self.roles, self.wording).with_stakes(self.stakes)
+    }
+}
+
+/// Something that somebody in an estate can do now.
+#[derive(Debug)]
+pub struct Task {
+    pub kind: TaskKind,
+    pub area: Area,
+    pub title: Text<String>,
+    /// The title of its poll, or the name of its meeting or period, in Chinese.
+    pub about: Option<String>,
+    pub hint: Text<String>,
+    pub details: Vec<Text<String>>,
+    pub button: Text,
+    pub(super) stakes: Stakes,
+    /// The last day.
+    pub due: Option<Date>,
+    pub law: Option<Ruled<()>>,
+    /// The day since which the oldest of its items has waited.
+    pub(super) waits_since: Option<Date>,
+    pub count: i64,
+    pub roles: &'static [Role],
+    /// Whether the caller may do it.
+    pub is_mine: bool,
+    pub screen: String,
+    pub is_screen_of_poll: bool,
+    pub poll: Option<String>,
+    /// What tells it from other tasks of its kind in the same poll or estate.
+    pub subject: Option<String>,
+    /// The step of the poll that it consists of.
+    pub step: Option<StepAction>,
+    /// The id of the committee's member whom it is about.
+    pub member: Option<String>,
+    /// The duty that it stands for, if the caller can mark that as done.
+    pub tickable_duty: Option<Duty>,
+}
+
+impl Task {
+    pub(super) fn new(kind: TaskKind, area: Area, roles: &'static [Role], wording: Wording) -> Self {
+        let (Screen::Estate(screen) | Screen::Poll(screen)) = wording.screen;
+        Self {
+            kind,
+            area,
+            title: wording.title.map(str::to_owned),
+            about: None,
+            hint: wording.hint.map(str::to_owned),
+            details: Vec::new(),
+            button: wording.button,
+            stakes: Stakes::Usual,
+            due: None,
+            law: None,
+            waits_since: None,
+            count: 1,
+            roles,
+            is_mine: false,
+            screen: screen.to_owned(),
+            is_screen_of_poll: matches!(wording.screen, Screen::Poll(_)),
+            poll: None,
+            subject: None,
+            step: None,
+            member: None,
+            tickable_duty: None,
+        }
+    }
+
+    /// Fills the gap in the title.
+    pub(super) fn with_words(self, [zh, en]: Text<&str>) -> Self {
+        let [title_zh, title_en] = &self.title;
+        let title = [title_zh.replacen("{}", zh, 1), title_en.replacen("{}", en, 1)];
+        Self { title, ..self }
+    }
+
+    /// Fills the gap in the title with what somebody has typed. English sets that off, because it is Chinese.
+    pub(super) fn with_name(self, name: &str) -> Self {
+        self.with_words([name, &format!("“{name}”")])
+    }
+
+    pub(super) fn with_member(self, member: &Member) -> Self {
+        Self { member: Some(member.id.clone()), ..self.with_name(&member.name).with_subject(&member.id) }
+    }
+
+    pub(super) fn with_subject(self, subject: &str) -> Self {
+        Self { screen: self.screen.replace("ID", subject), subject: Some(subject.to_owned()), ..self }
+    }
+
+    pub(super) fn with_poll(self, poll: &Poll) -> Self {
+        Self { poll: Some(poll.row.id.clone()), about: Some(poll.title_with_extent()), ..self }
+    }
+
+    pub(super) fn with_step(self, step: StepAction) -> Self {
+        Self { step: Some(step), ..self }
+    }
+
+    pub(super) fn with_count(self, count: impl TryInto<i64>) -> Self {
+        let count = count.try_into().unwrap_or(i64::MAX);
+        let number = count.to_string();
+        Self { count, ..self }.with_words([number.as_str(); 2])
+    }
+
+    pub(super) fn with_stakes(self, stakes: Stakes) -> Self {
+        Self { stakes, ..self }
+    }
+
+    pub(super) fn with_due(self, due: Option<Date>) -> Self {
+        Self { due, ..self }
+    }
+
+    /// Gives the task the date and the article of a duty that it stands for.
+    pub(super) fn with_deadline(self, deadline: Option<&Ruled<Date>>) -> Self {
+        match deadline {
+            Some(deadline) => Self { due: Some(deadline.value), law: Some(deadline.with_value(())), ..self },
+            None => self,
+        }
+    }
+
+    /// Marks the task as the caller's if one of their `roles` may do it.
+    pub(super) fn offer_to(self, roles: &[Role]) -> Self {
+        Self { is_mine: self.roles.iter().any(|role| roles.contains(role)), ..self }
+    }
+
+    /// Whether it is done outside the service, so that marking it as done is all there is to do here.
+    pub fn is_only_ticked(&self) -> bool {
+        self.tickable_duty.is_some() && self.button == duty_words::TICK
+    }
+
+    /// Unique in the estate, and the same from day to day and for every reader.
+    pub fn key(&self) -> String {
+        let subject = self.subject.as_deref().filter(|subject| self.poll.as_deref() != Some(*subject));
+        [Some(self.kind.as_str()), self.poll.as_deref(), subject].into_iter().flatten().collect::<Vec<_>>().join(":")
+    }
+
+    /// Negative once the last day has passed.
+    pub fn count_days_left(&self, today: Date) -> Option<i64> {
+        self.due.map(|due| days::count_days(today, due))
+    }
+
+    pub fn rate_urgency(&self, today: Date) -> Urgency {
+        let has_waited = self.waits_since.is_some_and(|since| days::count_days(since, today) >= LONG_WAIT_DAYS);
+        match (self.stakes, self.count_days_left(today)) {
+            (Stakes::Nothing, _) => Urgency::Optional,
+            (Stakes::Vote, None | Some(..=SOON_DAYS)) => Urgency::Blocking,
+            (_, Some(..0)) => Urgency::Overdue,
+            (Stakes::Vote | Stakes::High, _) | (_, Some(..=SOON_DAYS)) => Urgency::Soon,
+            (Stakes::Usual, None) if has_waited => Urgency::Soon,
+            (Stakes::Usual, _) => Urgency::Normal,
+        }
+    }
+
+    /// When it is due or how long it has waited, in a few words.
+    pub fn describe_time(&self, today: Date) -> Option<Text<String>> {
+        match self.due {
+            Some(due) => Some(days::describe_due(due, today)),
+            None => self.waits_since.map(|since| days::describe_wait(since, today)),
+        }
+    }
+}
+
+/// Sorts by urgency and date. Of tasks that are equal in both, what a voting needs comes first, and the others stay in the order
+/// in which they are best done.
+pub(super) fn sort_by_urgency(tasks: &mut [Task], today: Date) {
+    // High stakes make a task pressing weeks ahead. What is due before it must not stand below it.
+    let horizon = tasks.iter().filter(|task| task.rate_urgency(today) == Urgency::Soon).filter_map(|task| task.due).max();
+    tasks.sort_by_key(|task| {
+        let undated = if task.stakes == Stakes::Vote { today } else { Date::MAX };
+        let urgency = match task.rate_urgency(today) {
+            Urgency::Normal if task.due.is_some() && task.due < horizon => Urgency::Soon,
+            urgency => urgency,
+        };
+        (urgency, task.due.unwrap_or(undated), task.stakes != Stakes::Vote)
+    });
+}

@@ -1,0 +1,175 @@
+//! The tasks of a committee's term that are not in the table of legal duties, or that are a step towards one.
+
+use yepiao_assembly::duties::Duty;
+
+use crate::accounts::roles::Role;
+use crate::upkeep::tasks::kind::{Errand, TaskKind};
+use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, SUPERVISOR, Screen, Stakes, Template, Wording};
+
+const KEEPERS: &[Role] = &[Role::Chair, Role::Supervisor];
+
+pub(super) const INVITE_DIRECTOR: Template = Template {
+    kind: TaskKind::Errand(Errand::InviteDirector),
+    area: Area::Term,
+    roles: KEEPERS,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["邀请主任{}加入工作台", "Invite the director, {}"],
+        hint: ["主任设好账号才能交接", "The hand-over waits for the director's account"],
+        button: ["邀请主任", "Invite"],
+        screen: Screen::Estate("term"),
+    },
+};
+
+/// The same task, once a link has been made.
+pub(super) const REMIND_DIRECTOR: Template = Template {
+    wording: Wording {
+        title: ["已经邀请主任{}，还没有加入", "The director, {}, is invited but has not joined"],
+        hint: [
+            "请提醒主任打开链接；链接丢了或者过期了，再重发一个",
+            "Remind them to open the link. If it is lost or has expired, send another",
+        ],
+        button: ["重发链接", "Send another link"],
+        screen: Screen::Estate("term"),
+    },
+    ..INVITE_DIRECTOR
+};
+
+pub(super) const INVITE_MEMBERS: Template = Template {
+    kind: TaskKind::Errand(Errand::InviteMembers),
+    area: Area::Term,
+    roles: CHAIR,
+    stakes: Stakes::Nothing,
+    wording: Wording {
+        title: ["还有 {} 位委员没有加入工作台", "Members without an account: {}"],
+        hint: ["在各人的名字下面邀请；不用工作台的可以不邀请", "Invite those who want one, each under their name"],
+        button: ["去邀请", "Invite"],
+        screen: Screen::Estate("term"),
+    },
+};
+
+pub(super) const CHOOSE_DEPUTY: Template = Template {
+    kind: TaskKind::Errand(Errand::ChooseDeputy),
+    area: Area::Term,
+    roles: CHAIR,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["副主任空缺：请推选一位", "There is no deputy any more: choose one"],
+        hint: ["由业委会开会推选，选好以后在这里记下", "The committee chooses at a meeting; then record it here"],
+        button: ["记下分工", "Record"],
+        screen: Screen::Estate("term"),
+    },
+};
+
+pub(super) const STEP_IN: Template = Template {
+    kind: TaskKind::Duty(Duty::FillSeat),
+    area: Area::Term,
+    roles: CHAIR,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["请{}递补为委员", "Let {} step in"],
+        hint: ["有候补的，按顺序递补", "Alternates step in by rank"],
+        button: ["去递补", "Seat"],
+        screen: Screen::Estate("term"),
+    },
+};
+
+pub(super) const MEMBER_IN_DOUBT: Template = Template {
+    kind: TaskKind::Errand(Errand::MemberInDoubt),
+    area: Area::Term,
+    roles: KEEPERS,
+    stakes: Stakes::Usual,
+    wording: Wording {
+        title: ["核对{}是否卖了房", "Check whether {} has sold the flat"],
+        hint: [
+            "名册上找不到了：可能是卖了房，也可能只是改了写法",
+            "The roll no longer has the name; that may be a sale or another spelling",
+        ],
+        button: ["去核对", "Check"],
+        screen: Screen::Estate("term"),
+    },
+};
+
+pub(super) const RECORD_SALE: Template = Template {
+    kind: TaskKind::Errand(Errand::RecordSale),
+    area: Area::Term,
+    roles: GROUP,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["把名册上的{}改成新业主", "Put the buyer of {} on the roll"],
+        hint: ["不改，这一户的票还归卖房的人", "Otherwise the seller keeps the flat's vote"],
+        button: ["去更正", "Correct"],
+        screen: Screen::Estate("roll/ID"),
+    },
+};
+
+pub(super) const SETTLE_TIE: Template = Template {
+    kind: TaskKind::Errand(Errand::SettleTie),
+    area: Area::Term,
+    roles: CHAIR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["得票相同：定下剩余的席位", "Settle the seats that a tie leaves open"],
+        hint: ["再次表决或抽签以后，当选的人会自动加入", "The winner of the re-vote or the lot joins by itself"],
+        button: ["看结果", "See the result"],
+        screen: Screen::Poll("result"),
+    },
+};
+
+pub(super) const CORRECT_TERM: Template = Template {
+    kind: TaskKind::Errand(Errand::CorrectTerm),
+    area: Area::Term,
+    roles: KEEPERS,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["核对任期：按今天登记的日期，本届已经到期", "Check the dates: by those entered today, the term has ended"],
+        hint: [
+            "如果是年份填错了，请今天更正；过了今天要找街道/社区",
+            "If the year is wrong, correct it today. After that only a supervisor can",
+        ],
+        button: ["更正任期", "Correct"],
+        screen: Screen::Estate("term"),
+    },
+};
+
+pub(super) const TERM_ENDED: Template = Template {
+    kind: TaskKind::Errand(Errand::TermEnded),
+    area: Area::Term,
+    roles: SUPERVISOR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["本届任期已满：邀请临时负责人", "The term has ended: invite a caretaker"],
+        hint: ["业委会不能再召集会议或作决定", "The committee can neither convene nor decide"],
+        button: ["去邀请", "Invite"],
+        screen: Screen::Estate("term"),
+    },
+};
+
+pub(super) const HAND_OVER_TO_CARETAKER: Template = Template {
+    kind: TaskKind::Duty(Duty::HandOver),
+    area: Area::Term,
+    roles: KEEPERS,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["向临时负责人交接", "Hand over to the caretaker"],
+        hint: ["本届任期已满；交接以后，这一届的角色结束", "The term has ended; this ends the roles of its members"],
+        button: ["去交接", "Hand over"],
+        screen: Screen::Estate("term"),
+    },
+};
+
+pub(super) const INVITE_CARETAKER: Template = Template {
+    kind: TaskKind::Errand(Errand::InviteCaretaker),
+    area: Area::Term,
+    roles: SUPERVISOR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["邀请临时负责人", "Invite a caretaker"],
+        hint: [
+            "换届、人数不足、无人负责或负责人被提请罢免时，可以由业委会以外的人主持",
+            "Somebody else can take charge during a renewal or a recall, or if too few are left",
+        ],
+        button: ["去邀请", "Invite"],
+        screen: Screen::Estate("term"),
+    },
+};

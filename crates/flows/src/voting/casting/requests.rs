@@ -1,0 +1,314 @@
+//! Requests for a paper ballot or a new slip. A request only informs the staff; it does not void or send anything.
+//!
+//! An owner who is away leaves a [phone number](super::callbacks). [`super::request_states`] tells the owner what became
+//! of a request.
+//!
+//! A request is closed when the slip is replaced or delivered, the paper ballot is handed over, somebody marks it as done, or the
+//! voting ends.
+//! Casting a vote closes none: the staff would learn who has voted by watching which requests disappear.
+
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::message::set::Decision;
+use yepiao_election::log::opening::Maker;
+use yepiao_election::roll::UnitAddress;
+use yepiao_election::rules::Identification;
+use yepiao_election::time::{BEIJING_OFFSET_MS, DAY_MS, HOUR_MS};
+use yepiao_store::voting::voter;
+pub use yepiao_store::voting::voter_request::RequestKind;
+use yepiao_store::voting::voter_request::{self, VoterRequest};
+use yepiao_store::{Millis, TextEnum as _, text_enum};
+use zeroize::Zeroizing;
+
+use crate::accounts::audit::{self, Action};
+use crate::base::fields;
+use crate::owners::{messages, rolls};
+use crate::voting::casting::{CastingPoll, callbacks, factor, session};
+use crate::voting::opening::{addresses, voters};
+use crate::voting::polls::{self, Poll};
+use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result};
+
+/// Maximum length of each part of an address, in characters.
+const MAX_ADDRESS_PART_LEN: usize = 100;
+/// From the beginning of the day of a request until it is due.
+const DUE_AFTER_MIDNIGHT_MS: Millis = DAY_MS + 19 * HOUR_MS;
+
+text_enum! {
+    /// How an owner wants to be helped to vote.
+    pub enum Way {
+        /// A new slip, brought to the door.
+        Slip,
+        /// A paper ballot, brought to the door.
+        Paper,
+        /// A slip by SMS.
+        Sms,
+        /// A paper ballot by post.
+        Post,
+        /// A paper ballot for a proxy.
+        Proxy,
+    }
+}
+
+impl Way {
+    const fn kind(self) -> RequestKind {
+        match self {
+            Self::Slip | Self::Sms => RequestKind::Slip,
+            Self::Paper | Self::Post | Self::Proxy => RequestKind::Paper,
+        }
+    }
+
+    pub(super) const fn is_remote(self) -> bool {
+        !matches!(self, Self::Slip | Self::Paper)
+    }
+}
+
+impl From<RequestKind> for Way {
+    fn from(kind: RequestKind) -> Self {
+        match kind {
+            RequestKind::Slip => Self::Slip,
+            RequestKind::Paper => Self::Paper,
+        }
+    }
+}
+
+/// What an owner asks for. It has a phone number exactly if the owner is away.
+pub struct Wish {
+    pub(super) way: Way,
+    phone: Option<Zeroizing<String>>,
+}
+
+impl Wish {
+    pub fn new(way: Way, phone: Option<&str>) -> Result<Self, Refusal> {
+        let phone = match (way.is_remote(), phone) {
+            (true, Some(phone)) => Some(Zeroizing::new(callbacks::parse_number(phone)?)),
+            (true, None) => return Err(Refusal::Field { field: "phone", reason: FieldFault::Empty }),
+            (false, Some(_)) => return Err(Refusal::Field { field: "phone", reason: FieldFault::Unknown }),
+            (false, None) => None,
+        };
+        Ok(Self { way, phone })
+    }
+}
+
+impl From<RequestKind> for Wish {
+    fn from(kind: RequestKind) -> Self {
+        Self { way: kind.into(), phone: None }
+    }
+}
+
+/// A request that the staff have not handled yet.
+pub struct PendingRequest {
+    pub id: String,
+    /// The voter's number.
+    pub number: i64,
+    /// The address to which the voter's slip is delivered.
+    pub unit: UnitAddress,
+    /// The voter's masked name.
+    pub name: String,
+    /// The kind of request: paper ballot or new slip.
+    pub kind: RequestKind,
+    /// Whether the request was made with the voter's slip.
+    pub has_slip: bool,
+    /// When the request was first made.
+    pub requested_at: Millis,
+    pub due_at: Millis,
+    /// Each way that was asked for, once.
+    pub ways: Vec<Way>,
+}
+
+pub(super) fn accepts_requests(poll: &Poll) -> bool {
+    matches!(poll.phase(), Phase::Announced | Phase::Open)
+}
+
+/// What an owner can ask for at present.
+#[derive(Clone, Copy, Default)]
+pub struct Offer {
+    pub takes_requests: bool,
+    pub has_slip_by_sms: bool,
+}
+
+pub fn find_offer(ctx: &mut Context<'_>, poll: &Poll) -> Result<Offer> {
+    if !accepts_requests(poll) || poll.has_lapsed(ctx.now) {
+        return Ok(Offer::default());
+    }
+    let Some(list) = voter::find_voter_list(ctx.conn, &poll.row.id)? else { return Ok(Offer::default()) };
+    let allows_sms = ctx.sms.check_sends_notices().and(factor::check_level_allowed(&poll.rules, Identification::Sms)).is_ok();
+    Ok(Offer { takes_requests: true, has_slip_by_sms: allows_sms && list.made_by == Maker::Service })
+}
+
+/// The time that the owner is promised and the staff are given: the next evening, or the end of the voting if that is sooner.
+pub fn due_at(poll: &Poll, requested_at: Millis) -> Millis {
+    let since_midnight = requested_at.saturating_add(BEIJING_OFFSET_MS).rem_euclid(DAY_MS);
+    let next_evening = requested_at.saturating_sub(since_midnight).saturating_add(DUE_AFTER_MIDNIGHT_MS);
+    poll.course.ends().map_or(next_evening, |ends| ends.min(next_evening))
+}
+
+/// Records a request from the session's voter, and returns its id. No second factor is required, because the voters who need a
+/// paper ballot are those who cannot receive the code.
+pub fn create_with_slip(ctx: &mut Context<'_>, poll: &CastingPoll, secret: &str, wish: &Wish) -> Result<String> {
+    let session = session::load_active_session(ctx, poll, secret)?;
+    save_request(ctx, (poll.poll_id(), session.number), wish, true)
+}
+
+/// Records a request for the home at an address, in any format, and returns its id.
+pub fn create_by_address(ctx: &mut Context<'_>, poll: &str, address: &UnitAddress, wish: &Wish) -> Result<String> {
+    for (field, text) in [("building", &address.building), ("stair", &address.stair), ("room", &address.room)] {
+        if text.chars().count() > MAX_ADDRESS_PART_LEN {
+            return Err(Refusal::Field { field, reason: FieldFault::Long }.into());
+        }
+    }
+    let (loaded_poll, community) = polls::load_public(ctx, poll)?;
+    if !accepts_requests(&loaded_poll) || voter::find_voter_list(ctx.conn, poll)?.is_none() {
+        return Err(Refusal::RequestsClosed.into());
+    }
+    let unit = rolls::normalize_address(ctx, &community.id, address)?;
+    let mut request = None;
+    for number in addresses::list_voters_of_unit(ctx, poll, &unit)? {
+        request = Some(save_request(ctx, (poll, number), wish, false)?);
+    }
+    if request.is_none() {
+        polls::check_in_extent(ctx, &loaded_poll, address)?;
+    }
+    Ok(request.ok_or(Refusal::HomeUnknown)?)
+}
+
+fn save_request(ctx: &mut Context<'_>, (poll, number): (&str, i64), wish: &Wish, with_slip: bool) -> Result<String> {
+    // Lock the poll, so that concurrent requests run one after another and the second one sees the first.
+    let locked_poll = polls::lock_as_system(ctx, poll)?;
+    if !accepts_requests(&locked_poll) {
+        return Err(Refusal::RequestsClosed.into());
+    }
+    if wish.way == Way::Sms && !find_offer(ctx, &locked_poll)?.has_slip_by_sms {
+        let messages = ["这次表决不能用短信发通知单；请改用邮寄或委托", "This vote sends no slip by SMS; choose post or a proxy"];
+        return Err(fields::invalid_field("way", "unknown", messages));
+    }
+    let wants = wish.way.kind();
+    let existing = voter_request::find_open_request(ctx.conn, (poll, number), wants)?;
+    let is_new = existing.is_none();
+    let mut row = existing.unwrap_or_else(|| VoterRequest {
+        id: ctx.new_id(),
+        poll_id: poll.to_owned(),
+        number,
+        wants,
+        with_slip: false,
+        ends_with_vote: false,
+        asked_at: ctx.now,
+        ended_at: None,
+        callbacks: None,
+        is_remote: true,
+    });
+    row.with_slip |= with_slip;
+    match &wish.phone {
+        Some(phone) => callbacks::add(ctx, &mut row, wish.way, phone)?,
+        None => row.is_remote = false,
+    }
+    if is_new {
+        voter_request::add(ctx.conn, &row)?;
+    } else {
+        voter_request::renew(ctx.conn, &row)?;
+    }
+    Ok(row.id)
+}
+
+/// Who learns by SMS that a request has ended.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Audience {
+    /// The slip's own SMS says it.
+    Nobody,
+    /// Those who left a number. Whoever waits at the door has the paper in hand.
+    Callers,
+    /// Those who left a number, or else the owner.
+    Requester,
+}
+
+/// Ends the voter's open request of this kind, if there is one. The poll must be locked.
+pub(crate) fn end(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    (poll, number): (&str, i64),
+    kind: RequestKind,
+    audience: Audience,
+) -> Result<()> {
+    let Some(row) = voter_request::find_open_request(ctx.conn, (poll, number), kind)? else { return Ok(()) };
+    voter_request::set_end(ctx.conn, &row.id, Some(ctx.now))?;
+    if audience == Audience::Nobody {
+        return Ok(());
+    }
+    let mut phones: Vec<Zeroizing<String>> = callbacks::open(ctx, &row)?.into_iter().map(|callback| callback.phone).collect();
+    phones.retain(|phone| !phone.starts_with('+'));
+    if audience == Audience::Requester && !row.is_remote {
+        let voter = voter::by_number(ctx.conn, poll, number)?.ok_or(Fault::Impossible("a request of nobody"))?;
+        let owner_phone = voters::phone(ctx, &voter)?.filter(|phone| !phones.contains(phone));
+        phones.extend(owner_phone);
+    }
+    phones
+        .iter()
+        .try_for_each(|phone| messages::notify_of_decision(ctx, access.community(), Decision::RequestAnswered, phone, &[]))
+}
+
+/// Ends a request that a visit at this time has met. A visit does not help an owner who is away, and does not meet a later request.
+pub(crate) fn end_at_door(ctx: &mut Context<'_>, voter: (&str, i64), kind: RequestKind, visited_at: Millis) -> Result<()> {
+    let row = voter_request::find_open_request(ctx.conn, voter, kind)?;
+    match row.filter(|row| row.callbacks.is_none() && row.asked_at <= visited_at) {
+        Some(row) => Ok(voter_request::set_end(ctx.conn, &row.id, Some(ctx.now))?),
+        None => Ok(()),
+    }
+}
+
+/// Opens the request again that a record of this time has ended, because the record was wrong.
+pub(crate) fn reopen(ctx: &mut Context<'_>, (poll, number): (&str, i64), kind: RequestKind, recorded_at: Millis) -> Result<()> {
+    let rows = voter_request::list_in_range(ctx.conn, poll, (number, number))?;
+    let has_open_request = rows.iter().any(|row| row.wants == kind && row.ended_at.is_none());
+    match rows.iter().rfind(|row| row.wants == kind).filter(|row| !has_open_request && row.ended_at == Some(recorded_at)) {
+        Some(row) => Ok(voter_request::set_end(ctx.conn, &row.id, None)?),
+        None => Ok(()),
+    }
+}
+
+/// Lists the open requests, oldest first. A canvasser gets only the requests from their assigned buildings.
+pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Vec<PendingRequest>> {
+    if !accepts_requests(poll) {
+        return Ok(Vec::new());
+    }
+    let mut rows = voter_request::list_open_requests(ctx.conn, &poll.row.id)?;
+    rows.retain(|(_, voter)| access.may_work_in(&voter.building));
+    let requests = rows.into_iter().map(|(row, voter)| {
+        let callbacks = callbacks::open(ctx, &row)?;
+        let is_asked =
+            |way: &Way| (!row.is_remote && *way == Way::from(row.wants)) || callbacks.iter().any(|callback| callback.way == *way);
+        Ok(PendingRequest {
+            ways: Way::ALL.iter().copied().filter(is_asked).collect(),
+            due_at: due_at(poll, row.asked_at),
+            kind: row.wants,
+            id: row.id,
+            number: row.number,
+            unit: UnitAddress { building: voter.building, stair: voter.stair, room: voter.room },
+            name: voter.masked_name,
+            has_slip: row.with_slip,
+            requested_at: row.asked_at,
+        })
+    });
+    requests.collect()
+}
+
+/// Loads a request. A canvasser can load only those of their own buildings.
+pub(super) fn load(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, id: &str) -> Result<VoterRequest> {
+    let row = voter_request::by_id(ctx.conn, poll, id)?.ok_or(Error::NotFound)?;
+    let voter = voter::by_number(ctx.conn, poll, row.number)?.ok_or(Fault::Impossible("a request of nobody"))?;
+    if access.may_work_in(&voter.building) { Ok(row) } else { Err(Refusal::OtherBuilding.into()) }
+}
+
+/// Marks a request as done, unless it is already closed. The caller must have locked the poll.
+pub fn mark_done(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, id: &str) -> Result<()> {
+    let poll = poll.row.id.as_str();
+    let row = load(ctx, access, poll, id)?;
+    if row.ended_at.is_some() {
+        return Ok(());
+    }
+    end(ctx, access, (poll, row.number), row.wants, Audience::Requester)?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::RequestDone,
+        poll,
+        &[("voter", row.number.into()), ("wants", row.wants.as_str().into())],
+    )
+}

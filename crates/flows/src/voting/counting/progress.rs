@@ -1,0 +1,102 @@
+//! Public progress and result of a count.
+
+use serde_json::Value;
+use yepiao_assembly::course::Phase;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::jws::{self, Purpose};
+use yepiao_store::Millis;
+use yepiao_store::voting::count::{self, Count, Outcome, SubmissionRow};
+
+use crate::voting::counting::{Context, Fault, Refusal};
+use crate::voting::opening::{self, trustees};
+use crate::voting::polls::{self, Poll};
+use crate::{Result, ResultExt as _};
+
+#[derive(Debug)]
+pub struct TrusteeProgress {
+    /// The trustee's number, starting at 1.
+    pub number: i64,
+    /// The trustee's name, which is public.
+    pub name: String,
+    /// When the signature was submitted.
+    pub signed_at: Option<Millis>,
+    /// The signed statement as it was submitted.
+    pub signature: Option<String>,
+    pub shares_submitted_at: Option<Millis>,
+}
+
+#[derive(Debug)]
+pub struct Progress {
+    pub poll: String,
+    pub title: String,
+    /// The poll's state.
+    pub phase: Phase,
+    /// The stored count, once it has begun.
+    pub row: Option<Count>,
+    /// How many holders of the joint key are needed to decrypt; `None` if there is no joint key.
+    pub threshold: Option<i64>,
+    /// The trustees, ordered by number.
+    pub trustees: Vec<TrusteeProgress>,
+}
+
+/// Progress of the count of a public poll.
+pub fn progress(ctx: &mut Context<'_>, id: &str) -> Result<Progress> {
+    let (poll, _) = polls::load_public(ctx, id)?;
+    load_progress(ctx, &poll)
+}
+
+/// Loads the progress of a poll's count, even if the poll is not public.
+pub(super) fn load_progress(ctx: &mut Context<'_>, poll: &Poll) -> Result<Progress> {
+    let id = &poll.row.id;
+    let (threshold, seats) = match trustees::load_ceremony_state(ctx, id)? {
+        Some(ceremony) => (ceremony.ceremony.threshold, ceremony.seats),
+        None => (None, Vec::new()),
+    };
+    let (signatures, shares) = (count::signatures(ctx.conn, id)?, count::shares(ctx.conn, id)?);
+    let submitted_at = |given: &[SubmissionRow], number| given.iter().find(|given| given.place == number).map(|given| given.at);
+    let trustees = seats.into_iter().map(|trustee| TrusteeProgress {
+        number: trustee.place,
+        signed_at: submitted_at(&signatures, trustee.place),
+        signature: signatures.iter().find(|row| row.place == trustee.place).map(|row| row.text.clone()),
+        shares_submitted_at: submitted_at(&shares, trustee.place),
+        name: trustee.name,
+    });
+    Ok(Progress {
+        poll: id.clone(),
+        title: poll.title_with_extent(),
+        phase: poll.phase(),
+        row: count::find(ctx.conn, id)?,
+        threshold,
+        trustees: trustees.collect(),
+    })
+}
+
+#[derive(Debug)]
+pub struct CertifiedResult {
+    pub poll: Poll,
+    pub counted_at: Millis,
+    /// The content of `certificate.jws`.
+    pub certificate: String,
+    /// The certificate's payload ([`yepiao_election::certificate::Decision`]), after its signature was verified.
+    pub payload: Value,
+    /// SHA-256 of the certificate.
+    pub digest: Digest,
+    /// SHA-256 of the record, in hexadecimal.
+    pub record: String,
+    pub objection_deadline: Option<Millis>,
+    /// The number of unanswered objections of all kinds.
+    pub objections_unanswered: u32,
+}
+
+/// Returns the result of a public poll. Fails with [`Refusal::NotCounted`] if there is no result yet.
+pub fn certified_result(ctx: &mut Context<'_>, id: &str) -> Result<CertifiedResult> {
+    let (poll, _) = polls::load_public(ctx, id)?;
+    let Outcome { certificate, record, counted_at, .. } = count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
+    let opening = opening::find_opening(ctx, id)?.ok_or(Fault::Impossible("a counted poll without an opening"))?;
+    let payload = jws::open(Purpose::Certificate, &opening.keys.certificate, certificate.as_bytes());
+    let payload = payload.or_fault("a certificate that the service did not sign")?;
+    let digest = Digest::of(certificate.as_bytes());
+    let objection_deadline = polls::objection_deadline(&poll);
+    let objections_unanswered = polls::count_open_objections(ctx, &poll)?;
+    Ok(CertifiedResult { poll, counted_at, certificate, payload, digest, record, objection_deadline, objections_unanswered })
+}

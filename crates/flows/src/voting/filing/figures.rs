@@ -1,0 +1,149 @@
+//! The numbers in the tables that are filed with the government. They are read from the signed certificate, never counted again.
+
+use serde::Deserialize;
+use yepiao_election::channels::turnout::Participation;
+use yepiao_election::outcome::Majority;
+use yepiao_election::roll::UnitAddress;
+use yepiao_election::weight::Weight;
+use yepiao_store::voting::voter;
+
+use crate::voting::casting::turnout::voted_credentials;
+use crate::voting::polls::Poll;
+use crate::voting::{counting, opening};
+use crate::{Context, Fault, Result, ResultExt as _};
+
+/// The parts of a certificate that the filed tables need.
+#[derive(Deserialize)]
+pub struct CertifiedTotals {
+    pub participation: Participation,
+    pub items: Vec<ItemTotals>,
+    /// SHA-256 of the certificate.
+    #[serde(skip)]
+    pub certificate: String,
+    /// SHA-256 of the record.
+    #[serde(skip)]
+    pub record: String,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ItemKind {
+    Committee,
+    Matter,
+    Choice,
+}
+
+/// The verdict on an item, which is a matter, a choice or an election.
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Verdict {
+    TooFewTookPart,
+    Carried,
+    Rejected,
+    NoDecision,
+    TooFewElected,
+    Tied,
+    SeatsEmpty,
+    Complete,
+}
+
+/// The totals of one ballot item: a committee election, a matter or a choice.
+#[derive(Deserialize)]
+pub struct ItemTotals {
+    #[serde(rename = "type")]
+    pub kind: ItemKind,
+    pub title: String,
+    /// `None` for an election.
+    pub majority: Option<Majority>,
+    pub turnout: CombinedTotal<BlankAndInvalid>,
+    pub options: Vec<OptionVotes>,
+    pub readings: OutcomeVariants,
+    pub sentences: Vec<ResultSentence>,
+}
+
+/// The sum of electronic and paper ballots. The filed tables never show the two separately.
+#[derive(Deserialize)]
+pub struct CombinedTotal<T> {
+    pub both: T,
+}
+
+/// The totals of blank and invalid ballots.
+#[derive(Deserialize)]
+pub struct BlankAndInvalid {
+    pub blank: Weight,
+    pub invalid: Weight,
+}
+
+/// The votes for a candidate, for an answer of a choice, or for `favour`, `against` or `abstain`.
+#[derive(Deserialize)]
+pub struct OptionVotes {
+    pub name: String,
+    #[serde(flatten)]
+    pub votes: CombinedTotal<Weight>,
+}
+
+#[derive(Deserialize)]
+pub struct OutcomeVariants {
+    pub by_rule: ItemOutcome,
+}
+
+/// The outcome of an item. Candidates are identified by their position in the published order.
+#[derive(Deserialize)]
+pub struct ItemOutcome {
+    pub took_part: Weight,
+    pub verdict: Verdict,
+    #[serde(default)]
+    pub elected: Vec<usize>,
+    #[serde(default)]
+    pub alternates: Vec<usize>,
+    /// The offer that was chosen, if the item is a choice.
+    pub winner: Option<usize>,
+    /// The offers that may go into a run-off.
+    #[serde(default)]
+    pub run_off: Vec<usize>,
+}
+
+#[derive(Deserialize)]
+pub struct ResultSentence {
+    pub zh: String,
+}
+
+/// Reads the certificate of a counted poll.
+pub fn read(ctx: &mut Context<'_>, poll: &Poll) -> Result<CertifiedTotals> {
+    let certified = counting::certified_result(ctx, &poll.row.id)?;
+    let figures = serde_json::from_value(certified.payload).or_corrupt("results.certificate")?;
+    Ok(CertifiedTotals { certificate: certified.digest.to_string(), record: certified.record, ..figures })
+}
+
+/// A row of the voter detail table (明细表).
+pub struct VoterTableRow {
+    pub number: i64,
+    pub unit: UnitAddress,
+    /// The masked name.
+    pub name: String,
+    /// The voter's area, in 0.01 m².
+    pub area: u64,
+    pub took_part: bool,
+}
+
+/// Lists every voter and whether they took part. Fails if the totals do not match the certificate.
+pub fn list_voters(ctx: &mut Context<'_>, poll: &Poll, certified: &Participation) -> Result<Vec<VoterTableRow>> {
+    let id = poll.row.id.as_str();
+    let voted = voted_credentials(ctx, id)?;
+    let line = |voter: voter::Voter| VoterTableRow {
+        number: voter.number,
+        unit: opening::to_address(&voter),
+        area: voter.area.unsigned_abs(),
+        took_part: voter.point.is_some_and(|point| voted.contains(&point)),
+        name: voter.masked_name,
+    };
+    let lines: Vec<VoterTableRow> = voter::all(ctx.conn, id)?.into_iter().map(line).collect();
+    let sum_weights = |filter: fn(&&VoterTableRow) -> bool| {
+        lines.iter().filter(filter).try_fold(Weight::ZERO, |sum, line| sum.plus(Weight { people: 1, area: line.area }))
+    };
+    let sums = [sum_weights(|_| true), sum_weights(|line| line.took_part)];
+    if sums != [certified.entitled, certified.took_part].map(Some) {
+        return Err(Fault::Impossible("voters that do not add up to the certificate").into());
+    }
+    Ok(lines)
+}

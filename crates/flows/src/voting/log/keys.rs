@@ -1,0 +1,48 @@
+//! The signing keys of each poll. Every poll has its own keys. They never change while the poll runs, because the public keys are
+//! listed in `opening.json`.
+
+use rand_core::Rng as _;
+use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
+use yepiao_election::log::note::{KeyKind, NoteSigner};
+use yepiao_election::log::opening::Keys;
+pub use yepiao_store::voting::poll_key::Purpose;
+use yepiao_store::voting::poll_key::{self, PollKey};
+use zeroize::Zeroizing;
+
+use crate::{Context, Error, Result, ResultExt as _, StorageLocation};
+
+const SEED_COLUMN: &str = "poll_keys.seed";
+
+/// Generates the keys of a poll that is about to open. Can be done only once for each poll.
+pub(crate) fn generate_keys(ctx: &mut Context<'_>, poll: &str) -> Result<Keys> {
+    Ok(Keys {
+        log: generate_key(ctx, poll, Purpose::Log)?,
+        receipt: generate_key(ctx, poll, Purpose::Receipt)?,
+        certificate: generate_key(ctx, poll, Purpose::Certificate)?,
+        paper: generate_key(ctx, poll, Purpose::Paper)?,
+    })
+}
+
+fn generate_key(ctx: &mut Context<'_>, poll: &str, purpose: Purpose) -> Result<VerifyingKey> {
+    let mut seed = Zeroizing::new([0; 32]);
+    ctx.rng.fill_bytes(seed.as_mut_slice());
+    let key = SigningKey::from_seed(&seed).or_fault("a seed that gives no key")?;
+    let id = ctx.new_id();
+    let sealed = ctx.vault.seal(ctx.rng, StorageLocation(SEED_COLUMN, &id), seed.as_slice())?;
+    poll_key::add(ctx.conn, &PollKey { id, poll_id: poll.to_owned(), purpose, seed: sealed })?;
+    Ok(key.verifying_key())
+}
+
+/// Returns a signing key of a poll. Fails with [`Error::NotFound`] if there is none.
+pub fn signing_key(ctx: &mut Context<'_>, poll: &str, purpose: Purpose) -> Result<SigningKey> {
+    let row = poll_key::find(ctx.conn, poll, purpose)?.ok_or(Error::NotFound)?;
+    let seed = ctx.vault.open(StorageLocation(SEED_COLUMN, &row.id), &row.seed)?;
+    let seed = <&[u8; 32]>::try_from(seed.as_slice()).or_fault("a seed of another length")?;
+    Ok(SigningKey::from_seed(seed).or_fault("a seed that gives no key")?)
+}
+
+/// Returns the signer for checkpoints or for receipts. Both use the log's name as the signer's name.
+pub(crate) fn note_signer(ctx: &mut Context<'_>, poll: &str, origin: &str, purpose: Purpose) -> Result<NoteSigner> {
+    let key = signing_key(ctx, poll, purpose)?;
+    Ok(NoteSigner::new(origin, KeyKind::Note, key).or_fault("a log without a name")?)
+}

@@ -1,0 +1,73 @@
+//! Stores the staff's notes about a poll. Memos are sealed, because they name people.
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use yepiao_store::Millis;
+use yepiao_store::accounts::account;
+use yepiao_store::voting::memo;
+use yepiao_store::voting::memo::MemoKind;
+
+use crate::accounts::audit::{self, Action};
+use crate::base::limits::MAX_MEMOS;
+use crate::voting::polls::Poll;
+use crate::{CommunityAccess, Context, Fault, Refusal, Result, StorageLocation};
+
+const CONTENT_COLUMN: &str = "memos.content";
+
+/// The content of one kind of memo.
+pub(crate) trait MemoContent: Serialize + DeserializeOwned {
+    /// The memo kind that is stored in the database.
+    const KIND: MemoKind;
+    /// The audit action for writing such a memo.
+    const ACTION: Action;
+}
+
+/// A memo, with who wrote it and when.
+pub struct Memo<T> {
+    pub id: String,
+    /// The writer's name.
+    pub author: String,
+    pub recorded_at: Millis,
+    pub content: T,
+}
+
+/// Stores a memo. The caller must have locked the poll.
+pub(crate) fn add<T: MemoContent>(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, content: &T) -> Result<()> {
+    let existing_memos = memo::list(ctx.conn, &poll.row.id, T::KIND)?;
+    if existing_memos.len() >= MAX_MEMOS {
+        return Err(Refusal::MemosFull.into());
+    }
+    let id = ctx.new_id();
+    let row = memo::Memo {
+        content: ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &id), content)?,
+        id,
+        poll_id: poll.row.id.clone(),
+        kind: T::KIND,
+        place: existing_memos.last().map_or(0, |last| last.place.saturating_add(1)),
+        recorded_by: access.caller().account.clone(),
+        recorded_at: ctx.now,
+    };
+    memo::add(ctx.conn, &row)?;
+    audit::record_in_community(ctx, access, T::ACTION, &poll.row.id, &[("memo", row.id.into())])
+}
+
+/// The poll, id and content of these polls' memos of a kind, oldest first, with one statement.
+pub(crate) fn read_of_polls<T: MemoContent>(ctx: &mut Context<'_>, polls: &[&str]) -> Result<Vec<(String, String, T)>> {
+    let mut memos = Vec::new();
+    for row in memo::list_of_polls(ctx.conn, polls, T::KIND)? {
+        let content = ctx.vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
+        memos.push((row.poll_id, row.id, content));
+    }
+    Ok(memos)
+}
+
+/// A poll's memos of a kind, oldest first.
+pub(crate) fn list<T: MemoContent>(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Memo<T>>> {
+    let rows = memo::list(ctx.conn, &poll.row.id, T::KIND)?;
+    let decrypt = |row: memo::Memo| {
+        let content = ctx.vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
+        let author = account::by_id(ctx.conn, &row.recorded_by)?.ok_or(Fault::Impossible("a memo of nobody"))?.name;
+        Ok(Memo { id: row.id, author, recorded_at: row.recorded_at, content })
+    };
+    rows.into_iter().map(decrypt).collect()
+}

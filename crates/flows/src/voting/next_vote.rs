@@ -1,0 +1,136 @@
+//! Begins a vote from an earlier one, so that an estate arranges only once who helps, where notices hang and who counts.
+//!
+//! The roll is the estate's newest, as for any poll. Of the trustees only the names are proposed: keys and links belong to one
+//! poll. What was erased with the earlier poll's personal data (contact, notices, appointments) is simply not there to take over.
+
+use yepiao_assembly::convener::Convener;
+use yepiao_assembly::course::Phase;
+use yepiao_store::accounts::membership;
+use yepiao_store::upkeep::erasure;
+use yepiao_store::voting::trustee;
+
+use crate::accounts::estate_rules::{self, StartingRules};
+use crate::accounts::roles::Role;
+use crate::accounts::{committee, communities};
+use crate::owners::rolls;
+use crate::voting::notices;
+use crate::voting::polls::{self, Poll, PollContent};
+use crate::{CommunityAccess, Context, Error, Refusal, Result, Right};
+
+/// What a vote that begins from a poll takes over, apart from that poll's contact.
+pub struct Handover {
+    pub convener: Convener,
+    /// `None` if the estate has no roll.
+    pub roll: Option<CurrentRoll>,
+    pub rules: StartingRules,
+    /// Empty after a vote of a part of the estate, whose boards suit no other vote.
+    pub notice_places: Vec<String>,
+    pub staff: Vec<StaffMember>,
+    pub trustees: Option<TrusteeProposal>,
+    /// Whether the poll's personal data were erased.
+    pub is_erased: bool,
+}
+
+/// The estate's newest roll.
+pub struct CurrentRoll {
+    pub version: String,
+    /// The version that the earlier poll used, and the number of units that differ from it. `None` if the poll published none,
+    /// or if that version was erased.
+    pub changed_since: Option<(String, usize)>,
+}
+
+/// A teller or canvasser of the earlier poll who can serve again.
+pub struct StaffMember {
+    pub account: String,
+    pub name: String,
+    pub role: Role,
+}
+
+pub struct TrusteeProposal {
+    pub names: Vec<String>,
+    /// How many of them the count needed.
+    pub needed: usize,
+}
+
+/// Returns what [`begin`] would take over from `last`.
+pub fn load_handover(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll) -> Result<Handover> {
+    let community = communities::get(ctx, access)?;
+    Ok(Handover {
+        convener: propose_convener(ctx, last)?,
+        roll: compare_rolls(ctx, access, last)?,
+        rules: estate_rules::load_starting_rules(ctx, &community, Some(&last.row.rules))?,
+        notice_places: notices::find_latest_places(ctx, last)?.filter(|_| last.extent.is_empty()).unwrap_or_default(),
+        staff: list_returning_staff(ctx, access, last)?,
+        trustees: polls::find_in_lineage(ctx, last, find_trustees)?,
+        is_erased: erasure::is_erased(ctx.conn, &last.row.id)?,
+    })
+}
+
+/// Creates a draft with this content and the arrangements of `last`, which may be in any state.
+pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll, content: PollContent) -> Result<Poll> {
+    let convener = content.convener.map_or_else(|| propose_convener(ctx, last), Ok)?;
+    let poll = polls::create(ctx, access, content, Some(last))?;
+    polls::record_origin(ctx, last, &poll.row.id, convener)?;
+    polls::copy_contact(ctx, &last.row.id, &poll.row.id)?;
+    for member in list_returning_staff(ctx, access, last)? {
+        polls::appoint(ctx, access, &poll, &member.account, member.role.as_str())?;
+    }
+    polls::load(ctx, access, &poll.row.id)
+}
+
+/// A committee that was elected convenes until its term ends. Otherwise the convener stays.
+fn propose_convener(ctx: &mut Context<'_>, last: &Poll) -> Result<Convener> {
+    match committee::require_current(ctx, &last.row.community_id) {
+        Ok(_) => return Ok(Convener::OwnersCommittee),
+        Err(Error::Refused(Refusal::TermEnded)) => return Ok(Convener::ResidentsCommittee),
+        Err(Error::Refused(Refusal::NoTerm)) => {}
+        Err(error) => return Err(error),
+    }
+    // An election whose result is public but not final has no term yet.
+    let is_published = matches!(last.phase(), Phase::Published | Phase::Final | Phase::Filed);
+    let has_committee = is_published && last.has_elected_members();
+    Ok(if has_committee { Convener::OwnersCommittee } else { last.origin.convener })
+}
+
+fn compare_rolls(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll) -> Result<Option<CurrentRoll>> {
+    let Some(latest) = rolls::latest(ctx, access.community())? else { return Ok(None) };
+    let changed_since = match last.row.roll_version_id.clone() {
+        Some(used) if used == latest.id => Some((used, 0)),
+        Some(used) if !erasure::is_erased(ctx.conn, &used)? => {
+            let count = rolls::version::changes(ctx, access, &latest.id, Some(&used))?.len();
+            Some((used, count))
+        }
+        _ => None,
+    };
+    Ok(Some(CurrentRoll { version: latest.id, changed_since }))
+}
+
+/// The tellers and canvassers of `last` who still have that role and no conflict of interest. Empty unless the caller may
+/// appoint them.
+fn list_returning_staff(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll) -> Result<Vec<StaffMember>> {
+    let mut staff = Vec::new();
+    if !access.has_right(Right::Conduct) {
+        return Ok(staff);
+    }
+    for (appointment, name) in polls::list_staff(ctx, last, ("", ""), i64::MAX)? {
+        let (account, role) = (appointment.account_id, appointment.role);
+        let memberships = membership::list_in_community(ctx.conn, access.community(), &account)?;
+        let is_eligible = match polls::check_no_conflict(ctx, last, &account) {
+            Ok(()) => memberships.iter().any(|membership| membership.role == role),
+            Err(Error::Refused(_)) => false,
+            Err(error) => return Err(error),
+        };
+        if is_eligible {
+            staff.push(StaffMember { account, name, role });
+        }
+    }
+    Ok(staff)
+}
+
+fn find_trustees(ctx: &mut Context<'_>, poll: &str) -> Result<Option<TrusteeProposal>> {
+    let Some(ceremony) = trustee::find_ceremony(ctx.conn, poll)? else { return Ok(None) };
+    let seats = trustee::list(ctx.conn, poll)?;
+    let single_count = seats.iter().filter(|seat| seat.member.is_none()).count();
+    let needed = single_count.saturating_add(usize::try_from(ceremony.threshold.unwrap_or(0))?);
+    Ok(Some(TrusteeProposal { names: seats.into_iter().map(|seat| seat.name).collect(), needed }))
+}

@@ -1,0 +1,360 @@
+//! Nominations of candidates (自荐、推荐): submission, identity checks and review.
+//!
+//! The rules are in [`yepiao_assembly::nomination`]. This module supplies the facts they need: whether the nominee is on the
+//! published roll, who the nominee is (proved by a code sent to the phone on the roll, or by two staff members who saw a
+//! document), and which offices the nominee holds (found by phone number and by seat). Nominees have no account. They reach their
+//! nomination with their pass as an owner, or with its number and secret.
+//!
+//! Every change to a poll's list of candidates locks the poll first, so that the published list is the one that was checked.
+
+mod carry;
+mod entry;
+mod nominee;
+mod offices;
+pub mod order;
+mod own;
+mod publish;
+mod review;
+
+pub(crate) use carry::{copy_active_nominations, copy_tied_candidates, has_copied_nominations};
+pub use entry::{PaperNomination, check_unchanged, record_id_check, record_nomination, record_paper_withdrawal, replace_photo};
+pub use nominee::{
+    accept_recommendation, find_by_secret, resend_code, self_nominate, send_code, send_consent_code, update_form, upload_photo,
+    withdraw,
+};
+pub use offices::SeatRemark;
+pub(crate) use offices::is_nominee;
+pub(crate) use order::preview_candidates;
+pub use own::{ListedNomination, find_own, list_own, submit_own};
+pub use publish::{OrderMethod, list, publish, published_photo};
+pub(crate) use publish::{differs_from_published, find_published_content, find_published_form};
+pub(crate) use review::count_left_to_others;
+pub use review::{get_details, get_photo, nominee, nominee_name, page, reset_reviews, review};
+use serde::{Deserialize, Serialize};
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::nomination::{Birth, Circumstances, Form, Nomination, NominationRefusal, Origin, Sex, Standing, Statements};
+use yepiao_assembly::pasted::{clean_line, clean_text};
+use yepiao_assembly::role::Role as Office;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::roll::UnitAddress;
+use yepiao_election::serial::Serial;
+use yepiao_election::strike::StrikeCause;
+use yepiao_store::StoreError;
+use yepiao_store::voting::nomination::{self, Nomination as Row, NominationStatus, OriginKind};
+use yepiao_store::voting::poll;
+use zeroize::Zeroizing;
+
+use crate::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::base::token;
+use crate::owners::rolls;
+use crate::voting::polls::{self, NewRemoval, Poll};
+use crate::{Context, Error, InvalidField, Refusal, Result, ResultExt as _, StorageLocation};
+
+const CONTENT_COLUMN: &str = "nominations.content";
+
+/// How the nominee's identity was proved.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct IdentityProof {
+    /// Whether the nominee entered a code sent to the phone number on the roll.
+    pub by_code: bool,
+    /// Accounts of the staff members who saw an identity document.
+    pub by_document: Vec<String>,
+}
+
+impl IdentityProof {
+    /// Whether the identity is proved: by a code, or by two staff members who saw a document.
+    pub(crate) const fn is_sufficient(&self) -> bool {
+        self.by_code || self.by_document.len() >= 2
+    }
+}
+
+/// The sealed part of a nomination.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Content {
+    /// The form, its reviews and any withdrawal.
+    pub nomination: Nomination,
+    pub phone: Option<Zeroizing<String>>,
+    /// Length of the surname in characters, if the nominee gave it.
+    pub surname: Option<usize>,
+    /// How the nominee's identity was proved.
+    pub identified: IdentityProof,
+}
+
+/// A nomination with its content decrypted.
+#[derive(Clone)]
+pub struct StoredNomination {
+    pub row: Row,
+    /// The decrypted content; `None` after the personal data was erased.
+    pub content: Option<Content>,
+}
+
+/// Number and secret of a new nomination. The secret is not stored and cannot be shown again.
+pub struct NominationCredentials {
+    pub id: String,
+    /// Public number, used to refer to the nomination.
+    pub number: Serial,
+    /// Secret that gives access to the nomination.
+    pub secret: Zeroizing<String>,
+}
+
+/// The fields of the nomination form, except the name and the unit.
+#[derive(Clone)]
+pub struct FormInput {
+    /// The nominee's sex (性别).
+    pub sex: Sex,
+    /// Year and month of birth (出生年月).
+    pub birth: Birth,
+    /// Political affiliation (政治面貌).
+    pub political_status: Option<String>,
+    /// Level of education (文化程度).
+    pub education: Option<String>,
+    /// Occupation or special skills (职业或专长).
+    pub occupation: Option<String>,
+    /// The nominee's résumé (简历).
+    pub resume: String,
+    /// The nominee's plans if elected (履职设想).
+    pub plans: String,
+    /// Answers to the form's questions.
+    pub statements: Statements,
+    /// Whether the nominee has made the pledge (承诺书).
+    pub pledged: bool,
+    /// Whether the nominee consents to publication.
+    pub publishable: bool,
+    /// Length of the surname in characters.
+    pub surname_len: Option<usize>,
+}
+
+impl FormInput {
+    fn to_form(&self, name: &str, unit: &UnitAddress, photo: Option<Digest>) -> Form {
+        let line = |text: &Option<String>| text.as_deref().map(clean_line).filter(|text| !text.is_empty());
+        Form {
+            name: name.to_owned(),
+            sex: self.sex,
+            birth: self.birth,
+            political_status: line(&self.political_status),
+            education: line(&self.education),
+            occupation: line(&self.occupation),
+            unit: unit.clone(),
+            resume: clean_text(&self.resume),
+            plans: clean_text(&self.plans),
+            photo,
+            statements: self.statements,
+            pledged: self.pledged,
+            publishable: self.publishable,
+        }
+    }
+}
+
+/// Returns a unit's address as shown on a form. It is the roll's address, with `栋` appended if the building is just a number.
+fn address_for_form(address: &UnitAddress) -> UnitAddress {
+    let UnitAddress { building, stair, room } = address.clone();
+    let is_number = !building.is_empty() && building.bytes().all(|byte| byte.is_ascii_digit());
+    UnitAddress { building: if is_number { format!("{building}栋") } else { building }, stair, room }
+}
+
+/// Converts the review state to the stored status, dropping the number of reviews.
+const fn to_status(standing: Standing) -> NominationStatus {
+    match standing {
+        Standing::AwaitsConsent => NominationStatus::AwaitsConsent,
+        Standing::InReview(_) => NominationStatus::InReview,
+        Standing::Accepted => NominationStatus::Accepted,
+        Standing::Rejected => NominationStatus::Rejected,
+        Standing::Withdrawn => NominationStatus::Withdrawn,
+    }
+}
+
+const fn to_origin_kind(origin: &Origin) -> OriginKind {
+    match origin {
+        Origin::SelfNominated => OriginKind::SelfNominated,
+        Origin::Owners { .. } => OriginKind::Owners,
+        Origin::Body { .. } => OriginKind::Body,
+    }
+}
+
+impl StoredNomination {
+    fn open(ctx: &Context<'_>, row: Row) -> Result<Self> {
+        let Some(sealed) = &row.content else { return Ok(Self { row, content: None }) };
+        let content = ctx.vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), sealed)?;
+        Ok(Self { row, content: Some(content) })
+    }
+
+    /// Returns a copy of the content for editing. Refused if the content was erased.
+    fn content(&self) -> Result<Content> {
+        self.content.clone().ok_or_else(|| Refusal::NominationWithdrawn.into())
+    }
+
+    /// Stores new content, unless the row was changed meanwhile.
+    fn save_content(&mut self, ctx: &mut Context<'_>, content: Content) -> Result<()> {
+        self.row.content = Some(seal_content(ctx, &self.row.id, &content)?);
+        self.row.standing = to_status(content.nomination.standing());
+        self.content = Some(content);
+        self.save(ctx)
+    }
+
+    fn save(&mut self, ctx: &mut Context<'_>) -> Result<()> {
+        if !nomination::update(ctx.conn, &self.row)? {
+            return Err(StoreError::Conflict.into());
+        }
+        self.row.version = self.row.version.saturating_add(1);
+        Ok(())
+    }
+
+    /// Withdraws the nomination. A candidate who is already on the ballot is marked as removed. If the nomination was never
+    /// published, its content is erased at once.
+    fn withdraw(&mut self, ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+        let mut content = self.content()?;
+        content.nomination = content.nomination.withdraw(ctx.now, poll.phase()).map_err(convert_refusal)?;
+        if let Some(candidate) = publish::published_ids(ctx, poll)?.iter().position(|id| *id == self.row.id) {
+            self.save_content(ctx, content)?;
+            return if poll.phase() >= Phase::Announced { remove_withdrawn_candidate(ctx, poll, candidate) } else { Ok(()) };
+        }
+        files::delete_all(ctx, Owner(Kind::Nomination, &self.row.id))?;
+        self.row.standing = NominationStatus::Withdrawn;
+        (self.row.content, self.content) = (None, None);
+        self.save(ctx)
+    }
+
+    /// Sets the form's photo. If the old photo is published, it is kept until a new candidate list is published.
+    fn set_photo(&mut self, ctx: &mut Context<'_>, poll: &Poll, photo: &SanitisedFile) -> Result<()> {
+        let mut content = self.content()?;
+        let owner = Owner(Kind::Nomination, &self.row.id);
+        for old_photo in files::list(ctx, owner)? {
+            if !publish::shows_photo(poll, &old_photo.digest) {
+                files::delete(ctx, owner, &old_photo.id)?;
+            }
+        }
+        let file = files::save(ctx, &poll.row.community_id, owner, photo, None)?;
+        let digest = file.digest.parse().or_corrupt("files.digest")?;
+        let form = Form { photo: Some(digest), ..content.nomination.form().clone() };
+        let circumstances = circumstances_without_offices(ctx, poll, true)?;
+        content.nomination = content.nomination.amend(form, circumstances).map_err(convert_refusal)?;
+        self.save_content(ctx, content)
+    }
+}
+
+/// Marks a candidate who withdrew as removed from the ballot, unless already marked.
+fn remove_withdrawn_candidate(ctx: &mut Context<'_>, poll: &Poll, candidate: usize) -> Result<()> {
+    if poll.removed_candidates.iter().any(|struck| struck.strike.candidate == candidate) {
+        return Ok(());
+    }
+    let removal = NewRemoval { candidate, cause: StrikeCause::Withdrew, reason: None, recorded_by: None };
+    polls::remove_candidate(ctx, poll, removal)
+}
+
+/// Marks all candidates who withdrew as removed from the ballot. This is needed because older versions of the program did not
+/// mark them. The poll must be locked and its log must have begun.
+pub(crate) fn remove_withdrawn_candidates(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    if poll.election().is_none() {
+        return Ok(());
+    }
+    for (candidate, id) in publish::published_ids(ctx, poll)?.iter().enumerate() {
+        let row = nomination::by_id(ctx.conn, &poll.row.id, id)?;
+        if row.is_some_and(|row| row.standing == NominationStatus::Withdrawn) {
+            remove_withdrawn_candidate(ctx, poll, candidate)?;
+        }
+    }
+    Ok(())
+}
+
+fn seal_content(ctx: &mut Context<'_>, id: &str, content: &Content) -> Result<String> {
+    Ok(ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, id), content)?)
+}
+
+pub(crate) fn load(ctx: &mut Context<'_>, poll: &Poll, id: &str) -> Result<StoredNomination> {
+    let row = nomination::by_id(ctx.conn, &poll.row.id, id)?.ok_or(Error::NotFound)?;
+    StoredNomination::open(ctx, row)
+}
+
+/// All nominations of this poll, oldest first.
+pub(crate) fn load_all(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<StoredNomination>> {
+    let rows = nomination::all(ctx.conn, &poll.row.id)?;
+    rows.into_iter().map(|row| StoredNomination::open(ctx, row)).collect()
+}
+
+/// Loads a public poll that elects a committee, and locks it until the transaction ends.
+fn lock_public_poll(ctx: &mut Context<'_>, id: &str) -> Result<Poll> {
+    poll::lock(ctx.conn, id)?;
+    let (poll, _) = polls::load_public(ctx, id)?;
+    poll.election().ok_or(Refusal::NothingToElect)?;
+    Ok(poll)
+}
+
+/// Fails outside the nomination period. The error reveals only public information.
+fn check_nominations_open(poll: &Poll) -> Result<(), Refusal> {
+    poll.election().ok_or(Refusal::NothingToElect)?;
+    match poll.phase() {
+        Phase::Nominating if poll.revote_of.is_some() => Err(Refusal::OnlyTheTied),
+        Phase::Nominating => Ok(()),
+        _ => Err(Refusal::NominationClosed),
+    }
+}
+
+/// Builds the input for the nomination rules, without checking which offices the nominee holds.
+fn circumstances_without_offices(ctx: &Context<'_>, poll: &Poll, on_roll: bool) -> Result<Circumstances<'static>> {
+    build_circumstances(ctx, poll, on_roll, &[])
+}
+
+fn build_circumstances<'o>(ctx: &Context<'_>, poll: &Poll, on_roll: bool, offices: &'o [Office]) -> Result<Circumstances<'o>> {
+    let today = poll.rules.rules().calendar.value.date_at(ctx.now);
+    let today = today.or_fault("a time outside of the calendar")?;
+    Ok(Circumstances { phase: poll.phase(), today, on_roll, offices })
+}
+
+/// Whether the poll's corrected roll lists this holder as an owner of the unit. `address` must be spelled as in the roll.
+fn is_on_roll(ctx: &mut Context<'_>, poll: &Poll, address: &UnitAddress, holder: &str) -> Result<bool> {
+    let Some(version) = polls::current_version_id(ctx, poll)? else { return Ok(false) };
+    let community = &poll.row.community_id;
+    let Some(unit) = rolls::find_unit(ctx, community, &version, address)? else { return Ok(false) };
+    Ok(unit.content.owners.iter().any(|owner| owner.key(ctx.vault, community, &unit.address) == holder))
+}
+
+/// Stores a nomination. Refused if the same person has another one in this poll that was not withdrawn.
+fn add(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    holder: &str,
+    account: Option<String>,
+    content: &Content,
+) -> Result<NominationCredentials> {
+    let existing = nomination::all(ctx.conn, &poll.row.id)?;
+    let is_active = |row: &Row| row.standing != NominationStatus::Withdrawn;
+    if existing.iter().any(|row| row.holder == holder && is_active(row)) {
+        return Err(Refusal::NominatedAlready.into());
+    }
+    let created = NominationCredentials { id: ctx.new_id(), number: Serial::random(ctx.rng), secret: token::generate(ctx.rng) };
+    let row = Row {
+        poll_id: poll.row.id.clone(),
+        version: 1,
+        number: created.number.to_string(),
+        secret_digest: token::sha256_hex(&created.secret),
+        holder: holder.to_owned(),
+        account_id: account,
+        origin: to_origin_kind(content.nomination.origin()),
+        standing: to_status(content.nomination.standing()),
+        content: Some(seal_content(ctx, &created.id, content)?),
+        created_at: ctx.now,
+        id: created.id.clone(),
+    };
+    nomination::add(ctx.conn, &row)?;
+    Ok(created)
+}
+
+fn convert_refusal(refusal: NominationRefusal) -> Error {
+    let refusal = match refusal {
+        NominationRefusal::Lacks(missing) => {
+            let to_field_error = |item: yepiao_assembly::nomination::Lack| InvalidField {
+                pointer: format!("/{}", item.field()),
+                code: item.code(),
+                messages: item.words(),
+            };
+            return Error::InvalidFields(missing.into_iter().map(to_field_error).collect());
+        }
+        NominationRefusal::Conflict(conflict) => Refusal::Stands(conflict),
+        NominationRefusal::Recommenders => Refusal::Recommenders,
+        NominationRefusal::NoConsent => Refusal::NoConsent,
+        NominationRefusal::Withdrawn => Refusal::NominationWithdrawn,
+        NominationRefusal::WrongPhase(_) => Refusal::NominationClosed,
+        NominationRefusal::Review(refusal) => Refusal::Review(refusal),
+    };
+    refusal.into()
+}

@@ -1,0 +1,178 @@
+//! Orders the candidates and publishes the list (候选人公示).
+
+use yepiao_assembly::course::Publication as Hung;
+use yepiao_assembly::nomination::Form;
+use yepiao_assembly::nomination::conflict::may_stand;
+use yepiao_assembly::nomination::order::agrees;
+use yepiao_election::package::{Candidate, Warning};
+use yepiao_store::voting::candidate_order::{self, Order, OrderRule};
+use zeroize::Zeroizing;
+
+use crate::base::files::{self, Kind, Owner};
+use crate::base::{column, fields};
+use crate::voting::nominations::offices::{check_not_sitting, find_staff};
+use crate::voting::nominations::order::{AcceptedCandidate, accepted_candidates, group_by_strokes, order_by_draw};
+use crate::voting::polls::{self, Poll};
+use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result};
+
+/// The method for ordering the candidates.
+pub enum OrderMethod<'p> {
+    /// Orders by the stroke count of the surname (姓氏笔画). If there are ties, the chair must give the numbers of all
+    /// nominations in the desired order, and a reason.
+    Strokes(Option<(&'p [String], &'p str)>),
+    /// Orders the candidates by the result of the last random draw.
+    Draw,
+}
+
+/// The order of the candidates, and how it was decided.
+struct CandidateOrder {
+    positions: Vec<usize>,
+    rule: OrderRule,
+    draw_seq: Option<i64>,
+    tied_names: Vec<Vec<String>>,
+    reason: Option<String>,
+}
+
+fn resolve_order(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    accepted: &[AcceptedCandidate],
+    method: &OrderMethod<'_>,
+) -> Result<CandidateOrder> {
+    let manual_order = match method {
+        OrderMethod::Draw => {
+            let (positions, seq) = order_by_draw(ctx, poll, accepted)?;
+            return Ok(CandidateOrder {
+                positions,
+                rule: OrderRule::Draw,
+                draw_seq: Some(seq),
+                tied_names: Vec::new(),
+                reason: None,
+            });
+        }
+        OrderMethod::Strokes(manual_order) => manual_order,
+    };
+    let groups = group_by_strokes(accepted);
+    let name = |position: &usize| accepted.get(*position).map(|entry| entry.candidate.name.clone());
+    let tied_groups = groups.iter().filter(|group| group.doubt.is_some());
+    let tied_names: Vec<Vec<String>> = tied_groups.map(|group| group.members.iter().filter_map(name).collect()).collect();
+    let (positions, reason) = match manual_order {
+        None if tied_names.is_empty() => (groups.iter().flat_map(|group| group.members.clone()).collect(), None),
+        None => return Err(Refusal::OrderInDoubt.into()),
+        Some((numbers, reason)) => {
+            let position = |number: &String| accepted.iter().position(|entry| entry.number == *number);
+            let positions: Option<Vec<usize>> = numbers.iter().map(position).collect();
+            let positions = positions.filter(|positions| agrees(&groups, positions)).ok_or(Refusal::OrderWrong)?;
+            (positions, Some(fields::line("reason", reason, 200)?))
+        }
+    };
+    Ok(CandidateOrder { positions, rule: OrderRule::Strokes, draw_seq: None, tied_names, reason })
+}
+
+/// Publishes the list. If one was published before, this replaces it and the full publication period starts again.
+pub fn publish(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, method: &OrderMethod<'_>) -> Result<()> {
+    let (accepted, undecided) = accepted_candidates(ctx, poll)?;
+    for entry in &accepted {
+        check_not_sitting(ctx, poll, &entry.person)?;
+        for member in find_staff(ctx, access.community(), std::slice::from_ref(&entry.person))? {
+            may_stand(&member.offices).map_err(Refusal::Stands)?;
+        }
+    }
+    let order = resolve_order(ctx, poll, &accepted, method)?;
+    let ordered_entries = || order.positions.iter().filter_map(|position| accepted.get(*position));
+    let candidates: Vec<Candidate> = ordered_entries().map(|entry| entry.candidate.clone()).collect();
+    let ids: Vec<&str> = ordered_entries().map(|entry| entry.id.as_str()).collect();
+    let row = Order {
+        poll_id: poll.row.id.clone(),
+        rule: order.rule,
+        draw_seq: order.draw_seq,
+        undecided: column::to_json("candidate_orders.undecided", &order.tied_names)?,
+        reason: order.reason.clone(),
+        nominations: column::to_json("candidate_orders.nominations", &ids)?,
+    };
+    polls::publish_candidates(ctx, access, poll, candidates, undecided)?;
+    Ok(candidate_order::save_order(ctx.conn, &row)?)
+}
+
+/// Ids of the published nominations, in their order.
+pub(super) fn published_ids(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
+    let Some(order) = candidate_order::find(ctx.conn, &poll.row.id)?.filter(|_| poll.row.candidates.is_some()) else {
+        return Ok(Vec::new());
+    };
+    Ok(column::from_json("candidate_orders.nominations", &order.nominations)?)
+}
+
+/// The form of the candidate at this position of the published list. `None` if it was erased.
+pub(crate) fn find_published_form(ctx: &mut Context<'_>, poll: &Poll, position: usize) -> Result<Option<Form>> {
+    Ok(find_published_content(ctx, poll, position)?.map(|content| content.nomination.form().clone()))
+}
+
+/// Like [`find_published_form`], with the candidate's phone number.
+pub(crate) fn find_published_content(ctx: &mut Context<'_>, poll: &Poll, position: usize) -> Result<Option<super::Content>> {
+    let Some(id) = published_ids(ctx, poll)?.into_iter().nth(position) else { return Ok(None) };
+    match super::load(ctx, poll, &id) {
+        Ok(stored) => Ok(stored.content),
+        Err(Error::NotFound) => Ok(None),
+        Err(error) => Err(error),
+    }
+}
+
+/// Whether the published list shows this photo.
+pub(super) fn shows_photo(poll: &Poll, digest: &str) -> bool {
+    let candidates: &[Candidate] = poll.election().map_or(&[], |election| &election.candidates);
+    candidates.iter().filter_map(|candidate| candidate.photo).any(|photo| photo.to_string() == digest)
+}
+
+/// Whether the accepted candidates differ from the published list, so that it has to be published again. The age band is ignored,
+/// because it changes over time.
+pub(crate) fn differs_from_published(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let ids = published_ids(ctx, poll)?;
+    let (accepted, undecided) = accepted_candidates(ctx, poll)?;
+    let published: &[Candidate] = poll.election().map_or(&[], |election| &election.candidates);
+    let without_age = |candidate: &Candidate| Candidate { age_band: String::new(), ..candidate.clone() };
+    let is_unchanged = |(id, published): (&String, &Candidate)| {
+        accepted.iter().any(|entry| entry.id == *id && without_age(&entry.candidate) == without_age(published))
+    };
+    let same_length = ids.len() == accepted.len() && ids.len() == published.len();
+    Ok(undecided > 0 || !same_length || !ids.iter().zip(published).all(is_unchanged))
+}
+
+pub struct PublishedList {
+    /// The time of publication and the list's digest.
+    pub publication: Hung,
+    /// The candidates, in the order in which they are listed.
+    pub candidates: Vec<Candidate>,
+    /// The method used to order the candidates, with the reasons for it.
+    pub order: Order,
+    /// Groups of names that are tied under the ordering rule.
+    pub tied_names: Vec<Vec<String>>,
+    /// Warnings to check before anything is printed.
+    pub warnings: Vec<Warning>,
+}
+
+/// Returns the published candidates of a poll. Fails with [`Error::NotFound`] if none are published.
+pub fn list(ctx: &mut Context<'_>, id: &str) -> Result<PublishedList> {
+    let (poll, _) = polls::load_public(ctx, id)?;
+    polls::check_candidates_public(ctx, &poll)?;
+    let publication = poll.course.candidates().filter(|_| poll.row.candidates.is_some()).ok_or(Error::NotFound)?;
+    let order = candidate_order::find(ctx.conn, id)?.ok_or(Fault::Impossible("a published list without its order"))?;
+    let undecided = column::from_json("candidate_orders.undecided", &order.undecided)?;
+    let candidates = poll.election().map(|election| election.candidates.clone()).unwrap_or_default();
+    Ok(PublishedList { publication, candidates, order, tied_names: undecided, warnings: poll.warnings() })
+}
+
+/// Returns the photo with this digest from the published list.
+pub fn published_photo(ctx: &mut Context<'_>, id: &str, digest: &str) -> Result<Zeroizing<Vec<u8>>> {
+    let (poll, _) = polls::load_public(ctx, id)?;
+    polls::check_candidates_public(ctx, &poll)?;
+    if !shows_photo(&poll, digest) {
+        return Err(Error::NotFound);
+    }
+    for nomination in published_ids(ctx, &poll)? {
+        let owner = Owner(Kind::Nomination, &nomination);
+        if let Some(photo) = files::list(ctx, owner)?.into_iter().find(|file| file.digest == digest) {
+            return Ok(files::open(ctx, owner, &photo.id)?.1);
+        }
+    }
+    Err(Error::NotFound)
+}

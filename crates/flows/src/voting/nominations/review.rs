@@ -1,0 +1,176 @@
+//! Review of nominations (资格审查) by the preparatory group.
+
+use yepiao_assembly::course::Actor;
+use yepiao_assembly::message::set::Decision;
+use yepiao_assembly::nomination::review::{Person, Reason, Review, Verdict};
+use yepiao_assembly::pasted::clean_text;
+use yepiao_assembly::role::Role as Office;
+use yepiao_assembly::roll_import::typed;
+use yepiao_election::roll::UnitAddress;
+use yepiao_store::Millis;
+use yepiao_store::accounts::membership;
+use yepiao_store::accounts::membership::Role;
+use yepiao_store::base::file::File;
+use yepiao_store::voting::nomination::{self, Nomination as Row, NominationStatus};
+use zeroize::Zeroizing;
+
+use crate::accounts::audit::{self, Action};
+use crate::base::files::{self, Kind, Owner};
+use crate::owners::{messages, phone_changes};
+use crate::voting::nominations::entry::lock;
+use crate::voting::nominations::offices::{RollPerson, SeatRemark, check_not_sitting, find_seat_remark, find_staff};
+use crate::voting::nominations::{StoredNomination, convert_refusal, load, load_all};
+use crate::voting::polls;
+use crate::{CommunityAccess, Context, FieldFault, Refusal, Result};
+
+/// A page of a poll's nominations without personal data, oldest first.
+pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, after: &str, limit: i64) -> Result<Vec<Row>> {
+    let poll = polls::load(ctx, access, poll)?;
+    Ok(nomination::page(ctx.conn, &poll.row.id, after, limit)?)
+}
+
+/// The nominee's name and flat; `None` once erased.
+pub fn nominee(ctx: &Context<'_>, row: &Row) -> Result<Option<(Zeroizing<String>, UnitAddress)>> {
+    let content = StoredNomination::open(ctx, row.clone())?.content;
+    let form = content.as_ref().map(|content| content.nomination.form());
+    Ok(form.map(|form| (Zeroizing::new(form.name.clone()), form.unit.clone())))
+}
+
+/// The nominee's name, for searching; `None` once erased.
+pub fn nominee_name(ctx: &Context<'_>, row: &Row) -> Result<Option<Zeroizing<String>>> {
+    Ok(nominee(ctx, row)?.map(|(name, _)| Zeroizing::new(typed::name(&name))))
+}
+
+/// A nomination with all the information needed to review it.
+pub struct NominationDetails {
+    pub stored: StoredNomination,
+    /// The positions that the nominee currently holds and must give up. They are found by phone number and by seat.
+    pub offices: Vec<Office>,
+    /// The roles of staff members who have the same name as the nominee and could be the same person.
+    pub same_name_roles: Vec<Role>,
+    pub seat: Option<SeatRemark>,
+    pub photos: Vec<File>,
+    pub phone_changed_at: Option<Millis>,
+}
+
+/// When the staff last changed the number of a nominee who is known only by a code, if that was shortly before the nomination or
+/// later. Somebody else may then have got the code.
+fn find_phone_change(ctx: &mut Context<'_>, community: &str, stored: &StoredNomination) -> Result<Option<Millis>> {
+    if !stored.content.as_ref().is_some_and(|content| content.identified.by_code) {
+        return Ok(None);
+    }
+    let since = stored.row.created_at.saturating_sub(phone_changes::MARKED_FOR_MS);
+    Ok(phone_changes::find_last_change(ctx, community, &stored.row.holder)?.filter(|at| *at >= since))
+}
+
+/// Returns everything about a nomination. The access is recorded in the audit log.
+pub fn get_details(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, id: &str) -> Result<NominationDetails> {
+    let poll = polls::load(ctx, access, poll)?;
+    let stored = load(ctx, &poll, id)?;
+    audit::record_in_community(ctx, access, Action::LookedAtNomination, id, &[("poll", poll.row.id.as_str().into())])?;
+    let person = stored.content.as_ref().map(|content| RollPerson::of_nomination(&stored.row.holder, content));
+    let matching_staff = find_staff(ctx, access.community(), person.as_slice())?;
+    let seat = person.map(|person| find_seat_remark(ctx, &poll, &person)).transpose()?.flatten();
+    let offices = matching_staff.into_iter().flat_map(|member| member.offices).collect();
+    let name = stored.content.as_ref().map(|content| content.nomination.form().name.clone());
+    let staff = membership::page(ctx.conn, access.community(), ("", ""), 1000)?;
+    let same_name = staff.into_iter().filter(|member| Some(&member.name) == name.as_ref());
+    let same_name = same_name.map(|member| member.membership.role).collect();
+    let photos = files::list(ctx, Owner(Kind::Nomination, id))?;
+    let phone_changed_at = find_phone_change(ctx, access.community(), &stored)?;
+    Ok(NominationDetails { stored, offices, same_name_roles: same_name, seat, photos, phone_changed_at })
+}
+
+/// Returns a photo. The access is recorded in the audit log.
+pub fn get_photo(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    (id, photo): (&str, &str),
+) -> Result<(File, Zeroizing<Vec<u8>>)> {
+    let poll = polls::load(ctx, access, poll)?;
+    load(ctx, &poll, id)?;
+    let file_and_bytes = files::open(ctx, Owner(Kind::Nomination, id), photo)?;
+    let details = [("poll", poll.row.id.as_str().into()), ("photo", photo.into())];
+    audit::record_in_community(ctx, access, Action::LookedAtNomination, id, &details)?;
+    Ok(file_and_bytes)
+}
+
+fn parse_reason(name: &str) -> Result<Reason, Refusal> {
+    let parsed = serde_json::from_value(name.into());
+    parsed.map_err(|_| Refusal::Field { field: "reasons", reason: FieldFault::Unknown })
+}
+
+/// Adds a review. A review that accepts the nomination has no reasons. A review that rejects it needs at least one.
+pub fn review(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    nomination: (&str, i64),
+    (accepts, reasons, note): (bool, &[String], &str),
+) -> Result<StoredNomination> {
+    let (mut stored, poll) = lock(ctx, access, poll, nomination)?;
+    let mut content = stored.content()?;
+    if !content.identified.is_sufficient() {
+        return Err(Refusal::NotIdentified.into());
+    }
+    let reasons = reasons.iter().map(|name| parse_reason(name)).collect::<Result<Vec<Reason>, Refusal>>()?;
+    let verdict = match (accepts, reasons.is_empty()) {
+        (true, true) => Verdict::Accept,
+        (true, false) => return Err(Refusal::Field { field: "reasons", reason: FieldFault::Unknown }.into()),
+        (false, _) => Verdict::Reject(reasons),
+    };
+    let Actor::Person(role) = access.actor() else { return Err(Refusal::Forbidden.into()) };
+    let review = Review { by: Person(access.caller().account.clone()), role, at: ctx.now, verdict, note: clean_text(note) };
+    if accepts {
+        check_not_sitting(ctx, &poll, &RollPerson::of_nomination(&stored.row.holder, &content))?;
+    }
+    // The lock has refused every nominee already.
+    content.nomination = content.nomination.review(review, &[], poll.phase()).map_err(convert_refusal)?;
+    let (previous_status, phone) = (stored.row.standing, content.phone.clone());
+    stored.save_content(ctx, content)?;
+    let decision = match stored.row.standing {
+        status if status == previous_status => None,
+        NominationStatus::Accepted => Some(Decision::NominationAccepted),
+        NominationStatus::Rejected => Some(Decision::NominationRejected),
+        NominationStatus::AwaitsConsent | NominationStatus::InReview | NominationStatus::Withdrawn => None,
+    };
+    if let Some((decision, phone)) = decision.zip(phone) {
+        messages::notify_of_decision(ctx, access.community(), decision, &phone, &[])?;
+    }
+    let details = [("poll", poll.row.id.as_str().into()), ("accepts", accepts.into())];
+    audit::record_in_community(ctx, access, Action::NominationReviewed, &stored.row.id, &details)?;
+    Ok(stored)
+}
+
+/// Resets a nomination's reviews. This is used after an objection or when new facts become known.
+pub fn reset_reviews(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    nomination: (&str, i64),
+) -> Result<StoredNomination> {
+    let (mut stored, poll) = lock(ctx, access, poll, nomination)?;
+    let mut content = stored.content()?;
+    content.nomination = content.nomination.reopen(poll.phase()).map_err(convert_refusal)?;
+    stored.save_content(ctx, content)?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::NominationReopened,
+        &stored.row.id,
+        &[("poll", poll.row.id.as_str().into())],
+    )?;
+    Ok(stored)
+}
+
+/// How many nominations wait for somebody else, because this account has done its part of the identity check or of the review.
+pub(crate) fn count_left_to_others(ctx: &mut Context<'_>, poll: &polls::Poll, account: &str) -> Result<usize> {
+    let waiting = load_all(ctx, poll)?.into_iter().filter(|stored| stored.row.standing == NominationStatus::InReview);
+    let contents = waiting.filter_map(|stored| stored.content);
+    let left = contents.filter(|content| {
+        let awaits_witness = !content.identified.is_sufficient() && content.identified.by_document.iter().any(|by| by == account);
+        awaits_witness || content.nomination.reviews().iter().any(|review| review.by.0 == account)
+    });
+    Ok(left.count())
+}

@@ -1,0 +1,142 @@
+//! Annexes: the documents that a notice refers to and that are printed with it. A document is omitted if the poll has a newer
+//! version of it, or if its publication period is over.
+
+use std::sync::Arc;
+
+use yepiao_assembly::notice::Kind;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::outcome::Subject;
+use yepiao_election::package::AgendaItem;
+use yepiao_election::roll::MaskedVoter;
+
+use crate::owners::rolls;
+use crate::voting::filing::figures::{self, CertifiedTotals};
+use crate::voting::notices::Notice;
+use crate::voting::polls::{self, Poll};
+use crate::voting::shares::{self, ShareTable};
+use crate::voting::ties;
+use crate::{Context, Error, Result};
+
+/// Who asks for the annexes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Audience {
+    /// The public. It can see the roll only during the roll's publication period.
+    Public,
+    /// Staff who may see the roll. They can get it at any time, because its publication period restarts if it is posted late.
+    Staff,
+    /// The filing office. It gets the roll as a detailed table (明细表).
+    Office,
+}
+
+/// A document that a notice refers to.
+pub enum Annex {
+    Roll(Vec<MaskedVoter>, Digest),
+    /// The current drafts of the owners' rules, with their titles.
+    Drafts(Vec<(String, String)>),
+    /// The texts of all items, with their titles.
+    Items(Vec<(String, String)>),
+    /// The list of the poll's attached files.
+    Files,
+    /// The poll's candidates, with the digest of their list.
+    Candidates(Digest),
+    /// A sample paper ballot, with no voter filled in.
+    SampleBallot,
+    /// Each unit's share of the costs.
+    Shares(Arc<ShareTable>),
+    Result(Box<ResultFigures>),
+}
+
+/// A poll's result, including the ties that were later decided by a random draw.
+pub struct ResultFigures {
+    pub figures: CertifiedTotals,
+    /// Labels of the candidates who won a seat by drawing lots.
+    pub elected_by_lot: Vec<String>,
+    /// Labels of the candidates who became alternates by drawing lots.
+    pub alternates_by_lot: Vec<String>,
+}
+
+pub fn read_result(ctx: &mut Context<'_>, poll: &Poll) -> Result<ResultFigures> {
+    let figures = figures::read(ctx, poll)?;
+    let ties = match ties::get_tie_draw(ctx, &poll.row.id) {
+        Err(Error::NotFound) => Vec::new(),
+        lot => lot?.outcome.map(|(_, ties)| ties).unwrap_or_default(),
+    };
+    let elected_by_lot = ties.iter().flat_map(|tie| tie.seats.clone()).collect();
+    Ok(ResultFigures { figures, elected_by_lot, alternates_by_lot: ties.into_iter().flat_map(|tie| tie.alternates).collect() })
+}
+
+/// The annexes of a notice of this poll, in the order in which they are printed.
+pub fn list_annexes(ctx: &mut Context<'_>, poll: &Poll, notice: &Notice, reader: Audience) -> Result<Vec<Annex>> {
+    let is_referenced = |digest: &Digest| notice.text.names.contains(digest);
+    let hides_candidates = reader == Audience::Public && polls::hides_candidate_details(ctx, poll)?;
+    let candidates = poll.course.candidates().map(|list| list.digest).filter(|_| !hides_candidates);
+    Ok(match notice.text.kind {
+        Kind::Roll => {
+            let Some(digest) =
+                poll.row.masked_digest.as_deref().and_then(|digest| digest.parse::<Digest>().ok()).filter(is_referenced)
+            else {
+                return Ok(Vec::new());
+            };
+            read_roll(ctx, poll, reader)?.map(|voters| Annex::Roll(voters, digest)).into_iter().collect()
+        }
+        Kind::DraftRules => vec![Annex::Drafts(poll.items.iter().filter_map(find_rules_draft).collect())],
+        Kind::Candidates => candidates.filter(is_referenced).map(Annex::Candidates).into_iter().collect(),
+        Kind::Meeting if poll.course.announced().is_some_and(|meeting| is_referenced(&meeting.package)) => {
+            let sample = (!hides_candidates).then_some(Annex::SampleBallot);
+            let texts = Annex::Items(list_item_texts(&polls::package(ctx, poll)?.text, &poll.items));
+            let shares = read_shares(ctx, poll, reader)?.map(Annex::Shares);
+            [Some(texts), Some(Annex::Files), shares, candidates.map(Annex::Candidates), sample].into_iter().flatten().collect()
+        }
+        Kind::Result if poll.course.result().is_some_and(|result| is_referenced(&result.digest)) => {
+            vec![Annex::Result(Box::new(read_result(ctx, poll)?))]
+        }
+        _ => Vec::new(),
+    })
+}
+
+fn read_roll(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<Option<Vec<MaskedVoter>>> {
+    let result = match (reader, &poll.row.roll_version_id) {
+        (Audience::Public, _) => {
+            polls::load_original_roll(ctx, &poll.row.id).map(|(_, _, roll)| roll.list.page(None, 0, usize::MAX))
+        }
+        (Audience::Staff, Some(version)) => {
+            rolls::open_part(ctx, &poll.row.community_id, version, &poll.extent).map(|roll| roll.masked.voters)
+        }
+        (Audience::Staff, None) | (Audience::Office, _) => return Ok(None),
+    };
+    match result {
+        // The roll is no longer public or was erased, so the notice is returned without it.
+        Err(Error::Refused(_) | Error::NotFound) => Ok(None),
+        result => result.map(Some),
+    }
+}
+
+fn read_shares(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<Option<Arc<ShareTable>>> {
+    let result = match reader {
+        Audience::Public => shares::find_public_table(ctx, poll),
+        Audience::Staff => shares::find_table(ctx, poll),
+        // The filing bundle has the table as a sheet of its own.
+        Audience::Office => Ok(None),
+    };
+    match result {
+        // The roll was erased, so the notice is returned without the table.
+        Err(Error::Refused(_)) => Ok(None),
+        result => result,
+    }
+}
+
+fn find_rules_draft(item: &AgendaItem) -> Option<(String, String)> {
+    let AgendaItem::Matter(matter) = item else { return None };
+    let title = match matter.subject {
+        Subject::RulesOfProcedure => "业主大会议事规则（草案）",
+        Subject::ManagementRules => "管理规约（草案）",
+        _ => return None,
+    };
+    Some((title.to_owned(), matter.text.clone()))
+}
+
+/// The poll's description and each item's text, with titles numbered as on the ballot.
+fn list_item_texts(description: &str, items: &[AgendaItem]) -> Vec<(String, String)> {
+    let texts = (1_u32..).zip(items).map(|(number, item)| (format!("{number}. {}", item.title()), item.text().to_owned()));
+    (!description.is_empty()).then(|| ("会议说明".to_owned(), description.to_owned())).into_iter().chain(texts).collect()
+}

@@ -1,0 +1,140 @@
+//! Notices (公告). A notice is drafted from the poll's data, frozen, posted on boards and photographed there.
+//!
+//! Only staff can see a draft. A frozen notice is public, is identified by its digest, and never changes; a mistake is corrected
+//! by another notice that refers to it. Before a notice is frozen, its digests and voting dates are compared with the poll's, so
+//! that no outdated notice is posted.
+
+mod annex;
+mod current;
+mod duties;
+mod posting;
+mod prefill;
+mod seats;
+mod write;
+
+pub use annex::{Annex, Audience, ResultFigures, list_annexes, read_result};
+pub(crate) use current::{CurrentNotice, find_current_notice, load_meeting_notices};
+pub use duties::PostingStatus;
+pub(crate) use duties::{RequiredNotice, find_nomination_dates, list_required_notices, list_unposted_corrections};
+pub use posting::{PostingCheck, list_postings, open_photo, posting_summary, record_posting_check};
+pub(crate) use seats::find_outdated_seats;
+pub(crate) use write::find_latest_places;
+pub use write::{DraftUpdate, create, discard, freeze, list_draft_faults, update, warnings};
+use yepiao_assembly::notice;
+use yepiao_assembly::relay::{Body, Enterer, list_signers};
+use yepiao_crypto::hash::Digest;
+use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::voting::{notice as rows, poll as poll_rows, poll_origin};
+
+use crate::accounts::relay;
+use crate::base::column;
+use crate::voting::polls::{self, Poll};
+use crate::{CommunityAccess, Context, Error, Result, ResultExt as _};
+
+/// A notice with its parsed columns.
+#[derive(Debug)]
+pub struct Notice {
+    pub row: rows::Notice,
+    /// The notice's text, which is either a draft or frozen.
+    pub text: notice::Notice,
+    /// The places where the notice must be posted.
+    pub places: Vec<String>,
+    /// Digests of the frozen notices that correct this notice.
+    pub corrected_by: Vec<String>,
+}
+
+impl Notice {
+    fn from_row(ctx: &mut Context<'_>, row: rows::Notice) -> Result<Self> {
+        let corrected_by = match &row.digest {
+            Some(digest) => rows::corrections(ctx.conn, digest)?,
+            None => Vec::new(),
+        };
+        Ok(Self { corrected_by, ..Self::parse_row(row)? })
+    }
+
+    /// Without its corrections, which other rows hold.
+    fn parse_row(row: rows::Notice) -> Result<Self> {
+        let text = column::from_json("notices.text", &row.text)?;
+        let places = column::from_json("notices.places", &row.places)?;
+        Ok(Self { row, text, places, corrected_by: Vec::new() })
+    }
+
+    /// The mark 代录 of its signature. It is no part of the frozen text.
+    pub fn find_mark(&self, ctx: &mut Context<'_>) -> Result<Option<Enterer>> {
+        if self.row.digest.is_none() {
+            // Only a chair can freeze it.
+            let has_seat = |mark| matches!(mark, Enterer::Director | Enterer::CommitteeMember);
+            let mark = self.decide_mark(ctx, &self.row.created_by)?;
+            return Ok(mark.map(|mark| if has_seat(mark) { Enterer::Director } else { Enterer::Chair }));
+        }
+        if self.row.relayed_by.is_some() {
+            return Ok(self.row.relayed_by);
+        }
+        // Version 0.3.0 stored no mark.
+        let signers = list_signers(&self.text, &self.load_estate(ctx)?.name);
+        Ok(signers.into_iter().find_map(|body| Enterer::Staff.mark_for(body, false)))
+    }
+
+    /// The mark that it gets if this account freezes it.
+    fn decide_mark(&self, ctx: &mut Context<'_>, account: &str) -> Result<Option<Enterer>> {
+        let (estate, origin) = (self.load_estate(ctx)?, poll_origin::get(ctx.conn, &self.row.poll_id)?);
+        for body in list_signers(&self.text, &estate.name) {
+            let poll_mark = origin.relayed_by.filter(|_| body == Body::from(origin.convener));
+            if let Some(mark) = relay::find_in_poll(ctx, &estate.id, account, body)?.or(poll_mark) {
+                return Ok(Some(mark));
+            }
+        }
+        Ok(None)
+    }
+
+    fn load_estate(&self, ctx: &mut Context<'_>) -> Result<Community> {
+        let poll = poll_rows::by_id(ctx.conn, &self.row.poll_id)?.ok_or(Error::NotFound)?;
+        community::by_id(ctx.conn, &poll.community_id)?.ok_or(Error::NotFound)
+    }
+
+    /// Its text for printing, with the mark behind the signature.
+    pub fn to_marked_text(&self, ctx: &mut Context<'_>) -> Result<notice::Notice> {
+        let (mut text, remark) = (self.text.clone(), Enterer::remark(self.find_mark(ctx)?));
+        for part in text.parts.iter_mut().filter(|part| part.part == notice::Part::Signature) {
+            part.text.push_str(&remark);
+        }
+        Ok(text)
+    }
+
+    /// SHA-256 of the frozen text.
+    fn digest(&self) -> Result<Option<Digest>> {
+        let digest = self.row.digest.as_deref().map(str::parse);
+        Ok(digest.transpose().or_fault("invalid digest")?)
+    }
+}
+
+/// A page of a poll's notices, oldest first.
+pub fn page(ctx: &mut Context<'_>, poll: &Poll, after: &str, limit: i64) -> Result<Vec<Notice>> {
+    let page_rows = rows::page(ctx.conn, &poll.row.id, false, after, limit)?;
+    page_rows.into_iter().map(|row| Notice::from_row(ctx, row)).collect()
+}
+
+pub fn load(ctx: &mut Context<'_>, poll: &Poll, id: &str) -> Result<Notice> {
+    let row = rows::by_id(ctx.conn, &poll.row.id, id)?.ok_or(Error::NotFound)?;
+    Notice::from_row(ctx, row)
+}
+
+/// A page of a poll's frozen notices, oldest first. A draft poll is not found until it has one.
+pub fn public_page(ctx: &mut Context<'_>, poll: &str, after: &str, limit: i64) -> Result<Vec<Notice>> {
+    let poll = poll_rows::by_id(ctx.conn, poll)?.ok_or(Error::NotFound)?;
+    if poll.public_since.is_none() && rows::page(ctx.conn, &poll.id, true, "", 1)?.is_empty() {
+        return Err(Error::NotFound);
+    }
+    let page_rows = rows::page(ctx.conn, &poll.id, true, after, limit)?;
+    page_rows.into_iter().map(|row| Notice::from_row(ctx, row)).collect()
+}
+
+/// Loads a frozen notice by its digest. This works even for a cancelled poll, because the printed notice may still be on a board.
+pub fn load_public(ctx: &mut Context<'_>, digest: &str) -> Result<Notice> {
+    let row = rows::by_digest(ctx.conn, digest)?.ok_or(Error::NotFound)?;
+    if row.kind == notice::Kind::Candidates {
+        let poll = polls::load_as_system(ctx, &row.poll_id)?;
+        polls::check_candidates_public(ctx, &poll)?;
+    }
+    Notice::from_row(ctx, row)
+}

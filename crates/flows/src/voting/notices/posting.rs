@@ -1,0 +1,110 @@
+//! The posting log: photos that show where a notice was posted and where it was found missing.
+
+use yepiao_assembly::nomination::review::Person;
+use yepiao_assembly::notice::posting::{self, PostingSummary};
+use yepiao_assembly::pasted::clean_line;
+use yepiao_store::Millis;
+use yepiao_store::base::file::StoredMediaType;
+use zeroize::Zeroizing;
+
+use crate::accounts::audit::{self, Action as Entry};
+use crate::base::files::{self, Kind as FileKind, Owner, SanitisedFile};
+use crate::voting::notices::{CommunityAccess, Context, Digest, Error, Notice, rows};
+use crate::voting::polls;
+use crate::{FieldFault, Refusal, Result, ResultExt as _};
+
+/// How far the photographer's clock may be ahead of the server's, in milliseconds.
+const MAX_CLOCK_SKEW_MS: Millis = 5 * 60_000;
+
+/// A check of whether the notice is posted at one place.
+pub struct PostingCheck {
+    /// One of the notice's places.
+    pub place: String,
+    /// Whether the notice was there or had disappeared.
+    pub seen: posting::Seen,
+    /// The time of the check.
+    pub at: Millis,
+}
+
+/// Records, with a photo, that a notice was posted or found missing at a place.
+pub fn record_posting_check(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    notice: &Notice,
+    observation: PostingCheck,
+    photo: &SanitisedFile,
+) -> Result<rows::Posting> {
+    let frozen_at = notice.row.frozen_at.ok_or(Refusal::NoticeNotFrozen)?;
+    let fault = |field, reason| Refusal::Field { field, reason };
+    let is_same_place = |place: &&String| **place == observation.place || **place == clean_line(&observation.place);
+    let place = notice.places.iter().find(is_same_place).ok_or(fault("place", FieldFault::Unknown))?.clone();
+    if observation.at < frozen_at || observation.at > ctx.now.saturating_add(MAX_CLOCK_SKEW_MS) {
+        return Err(fault("at", FieldFault::Unknown).into());
+    }
+    let id = ctx.new_id();
+    let file = files::save(ctx, access.community(), Owner(FileKind::Posting, &id), photo, None)?;
+    let row = rows::Posting {
+        id,
+        notice_id: notice.row.id.clone(),
+        place,
+        seen: observation.seen,
+        at: observation.at,
+        recorded_at: ctx.now,
+        recorded_by: access.caller().account.clone(),
+        photo_id: file.id,
+        photo_digest: file.digest,
+    };
+    rows::add_posting(ctx.conn, &row)?;
+    let details = [("notice", notice.row.id.as_str().into()), ("seen", row.seen.word().into())];
+    audit::record_in_community(ctx, access, Entry::NoticePosted, &row.id, &details)?;
+    let poll = polls::load(ctx, access, &notice.row.poll_id)?;
+    polls::postpone_finalization(ctx, &poll)?;
+    polls::retry_refused_steps(ctx, &poll.row.id)?;
+    Ok(row)
+}
+
+/// Returns a page of a notice's posting log, oldest entry first.
+pub fn list_postings(ctx: &mut Context<'_>, notice: &Notice, after: &str, limit: i64) -> Result<Vec<rows::Posting>> {
+    Ok(rows::postings(ctx.conn, &notice.row.id, after, limit)?)
+}
+
+/// Returns the photo of a posting check. The access is recorded in the audit log, as the photo may show more than the notice.
+pub fn open_photo(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    notice: &Notice,
+    posting: &str,
+) -> Result<(StoredMediaType, Zeroizing<Vec<u8>>)> {
+    let entry = rows::posting(ctx.conn, &notice.row.id, posting)?.ok_or(Error::NotFound)?;
+    let details = [("notice", notice.row.id.as_str().into())];
+    audit::record_in_community(ctx, access, Entry::LookedAtPosting, &entry.id, &details)?;
+    let (file, bytes) = files::open(ctx, Owner(FileKind::Posting, &entry.id), &entry.photo_id)?;
+    Ok((file.media, bytes))
+}
+
+/// Summarises where and for how long a notice was posted up to the time `until`. Returns `None` for a draft.
+pub fn posting_summary(ctx: &mut Context<'_>, notice: &Notice, until: Millis) -> Result<Option<PostingSummary>> {
+    let Some(digest) = notice.digest()? else { return Ok(None) };
+    let mut entries = Vec::new();
+    let mut after = String::new();
+    loop {
+        let page = rows::postings(ctx.conn, &notice.row.id, &after, 500)?;
+        let Some(last) = page.last() else { break };
+        after.clone_from(&last.id);
+        entries.extend(page);
+    }
+    summarize_postings(entries, (digest, &notice.places), until).map(Some)
+}
+
+/// `entries` are all postings of the notice with this digest and these places, oldest first.
+pub(super) fn summarize_postings(
+    entries: Vec<rows::Posting>,
+    (digest, places): (Digest, &[String]),
+    until: Millis,
+) -> Result<PostingSummary> {
+    let to_posting = |row: rows::Posting| {
+        let photo = row.photo_digest.parse().or_fault("invalid digest")?;
+        Ok(posting::Posting { notice: digest, seen: row.seen, photo, by: Person(row.recorded_by), place: row.place, at: row.at })
+    };
+    Ok(posting::hung(&entries.into_iter().map(to_posting).collect::<Result<Vec<_>>>()?, digest, places, until))
+}

@@ -1,0 +1,321 @@
+//! Drafts, changes and freezes notices.
+
+use jiff::civil::Date;
+use yepiao_assembly::notice::draft::{Facts, draft_with, names, window};
+use yepiao_assembly::notice::period::{self, PeriodFault};
+use yepiao_assembly::notice::{Kind, NoticeFault, Part, PartText, Window};
+use yepiao_assembly::pasted::{clean_document, clean_line};
+use yepiao_assembly::{extent, fund};
+use yepiao_crypto::hash::Digest;
+use yepiao_election::package::Agenda;
+
+use crate::accounts::audit::{self, Action as Entry};
+use crate::base::{column, fields};
+use crate::owners::rolls;
+use crate::voting::notices::prefill::{collect_prefill, copy_voting_place};
+use crate::voting::notices::{CommunityAccess, Context, Error, Notice, Poll, notice, rows};
+use crate::voting::polls;
+use crate::{Faults, FieldFault, InvalidField, Refusal, Result, ResultExt as _};
+
+/// Maximum number of places where a notice is posted.
+const MAX_PLACES: usize = 500;
+/// Maximum length of a place's name, in characters.
+const MAX_PLACE_LEN: usize = 60;
+
+/// The editable parts of a draft.
+#[derive(Debug, Clone)]
+pub struct DraftUpdate {
+    /// The date range that the notice announces.
+    pub window: Option<Window>,
+    pub parts: Vec<PartText>,
+    /// The places where the notice must be posted.
+    pub places: Vec<String>,
+}
+
+/// Collects the facts about the poll that are used to draft and to validate a notice.
+fn with_poll_facts<T>(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    corrects: Option<Digest>,
+    host: &str,
+    f: impl FnOnce(&Facts<'_, Agenda>) -> T,
+) -> Result<T> {
+    let package = polls::package(ctx, poll)?;
+    let corrected_notice = match corrects {
+        None => None,
+        Some(digest) => Some((digest, load_corrected_notice(ctx, poll, digest)?)),
+    };
+    let masked_digest = poll.row.masked_digest.as_deref().map(str::parse).transpose();
+    let facts = Facts {
+        poll: &poll.row.id,
+        package: &package,
+        course: &poll.course,
+        rules: poll.rules.rules(),
+        masked: masked_digest.or_fault("invalid digest")?,
+        host,
+        now: ctx.now,
+        corrected: corrected_notice.as_ref().map(|(digest, (title, day))| (*digest, title.as_str(), *day)),
+    };
+    Ok(f(&facts))
+}
+
+/// Loads the title and date of the frozen notice that is being corrected. That notice must belong to the same poll.
+fn load_corrected_notice(ctx: &mut Context<'_>, poll: &Poll, digest: Digest) -> Result<(String, Date)> {
+    let row = rows::by_digest(ctx.conn, &digest.to_string())?.filter(|row| row.poll_id == poll.row.id);
+    let notice = Notice::from_row(ctx, row.ok_or(Refusal::NoSuchNotice)?)?;
+    let title = notice.text.parts.first().map(|part| part.text.clone()).unwrap_or_default();
+    let frozen_at = notice.row.frozen_at.unwrap_or(ctx.now);
+    let day = poll.rules.rules().calendar.value.date_at(frozen_at);
+    Ok((title, day.or_fault("a time that is no date")?))
+}
+
+/// Drafts a notice of this kind and fills in everything that can be derived from the poll.
+pub fn create(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    kind: Kind,
+    corrects: Option<Digest>,
+    host: &str,
+) -> Result<Notice> {
+    if corrects.is_some() != (kind == Kind::Correction) {
+        return Err(Refusal::Field { field: "corrects", reason: FieldFault::Unknown }.into());
+    }
+    if with_poll_facts(ctx, poll, corrects, host, |facts| names(kind, facts))?.is_none() {
+        return Err(Refusal::NoticeTooEarly.into());
+    }
+    let known = collect_prefill(ctx, access, poll, kind)?;
+    let text = with_poll_facts(ctx, poll, corrects, host, |facts| draft_with(kind, facts, &known))?;
+    let mut text = text.ok_or(Refusal::NoticeTooEarly)?;
+    copy_voting_place(ctx, poll, &mut text)?;
+    extent::add_to_notice(&mut text, &poll.extent);
+    if kind == Kind::Meeting {
+        add_costs(&mut text, poll);
+    }
+    if kind == Kind::Result {
+        add_objections_note(&mut text, polls::count_open_objections(ctx, poll)?);
+    }
+    if kind == Kind::CallForCandidates
+        && let Some((from, until)) = polls::propose_nomination_dates(ctx, poll)?
+    {
+        set_nomination_dates(&mut text, Window { from, until });
+    }
+    let row = rows::Notice {
+        id: ctx.new_id(),
+        poll_id: poll.row.id.clone(),
+        version: 1,
+        kind,
+        text: to_json(&text)?,
+        places: default_places(ctx, access, poll)?,
+        digest: None,
+        corrects: corrects.map(|digest| digest.to_string()),
+        created_at: ctx.now,
+        created_by: access.caller().account.clone(),
+        frozen_at: None,
+        frozen_by: None,
+        relayed_by: None,
+    };
+    rows::add(ctx.conn, &row)?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Entry::NoticeBegun,
+        &row.id,
+        &[("poll", poll.row.id.as_str().into()), ("kind", kind.word().into())],
+    )?;
+    Notice::from_row(ctx, row)
+}
+
+/// Sets the first and last day of a call for candidates.
+fn set_nomination_dates(text: &mut notice::Notice, window: Window) {
+    text.window = Some(window);
+    if let Some(part) = text.parts.iter_mut().find(|part| part.part == Part::TimeWindow) {
+        let [from, until] = [window.from, window.until].map(notice::draft::spoken);
+        part.text = format!("报名时间：{from} 至 {until} 24:00。");
+    }
+}
+
+/// Adds the amounts of matters to the notice of the meeting, and the table of shares to its annexes.
+fn add_costs(text: &mut notice::Notice, poll: &Poll) {
+    for part in &mut text.parts {
+        if part.part == Part::Matter {
+            let items = (1_u32..).zip(&poll.items);
+            part.text
+                .extend(items.filter_map(|(number, item)| Some(format!("\n第 {number} 项的{}", fund::describe_amount(item)?))));
+        } else if part.part == Part::Annexes && !fund::list_costs(&poll.items).is_empty() {
+            part.text.insert_str(0, "各户预计分摊表、");
+        }
+    }
+}
+
+/// Adds a sentence about unanswered objections to a result notice.
+fn add_objections_note(text: &mut notice::Notice, count: u32) {
+    if count > 0
+        && let Some(part) = text.parts.iter_mut().find(|part| part.part == Part::Objections)
+    {
+        part.text.push_str(&format!("公布结果时，还有 {count} 条异议没有答复。"));
+    }
+}
+
+fn to_json(text: &notice::Notice) -> Result<String> {
+    Ok(column::to_json("notices.text", text)?)
+}
+
+/// Returns the places of the newest notice of a poll, or else of the polls that it began from.
+pub(crate) fn find_latest_places(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Vec<String>>> {
+    let places = polls::find_in_lineage(ctx, poll, |ctx, id| {
+        // The boards of one building do not reach the whole estate, and its poll need not be posted everywhere.
+        let has_same_extent = polls::load_as_system(ctx, id)?.extent == poll.extent;
+        Ok(rows::latest_locations(ctx.conn, id)?.filter(|_| has_same_extent))
+    })?;
+    Ok(places.map(|places| column::from_json("notices.places", &places)).transpose()?)
+}
+
+/// Returns the places of the previous notice. For the first notice, returns one board per building on the roll.
+fn default_places(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<String> {
+    if let Some(places) = find_latest_places(ctx, poll)? {
+        return Ok(column::to_json("notices.places", &places)?);
+    }
+    let mut buildings = rolls::units::buildings(ctx, access)?;
+    buildings.retain(|(name, _)| poll.extent.is_empty() || poll.extent.iter().any(|part| part.building == *name));
+    let places: Vec<String> = buildings.into_iter().map(|(name, _)| board_name(&name)).take(MAX_PLACES).collect();
+    Ok(column::to_json("notices.places", &places)?)
+}
+
+/// Returns the name of a building's notice board, e.g. `3栋公告栏`. `building` may be empty if there is only one building.
+fn board_name(building: &str) -> String {
+    let building = if building.is_empty() { "小区" } else { building };
+    let is_number = building.bytes().all(|byte| byte.is_ascii_alphanumeric());
+    format!("{building}{}公告栏", if is_number { "栋" } else { "" })
+}
+
+/// Changes a draft, unless somebody else changed it since `version`.
+pub fn update(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    mut notice: Notice,
+    version: i64,
+    change: DraftUpdate,
+) -> Result<Notice> {
+    check_not_frozen(&notice)?;
+    if change.places.len() > MAX_PLACES {
+        return Err(Refusal::Field { field: "places", reason: FieldFault::Long }.into());
+    }
+    let mut places: Vec<String> = Vec::with_capacity(change.places.len());
+    for place in &change.places {
+        let place = fields::line("places", place, MAX_PLACE_LEN)?;
+        if !places.contains(&place) {
+            places.push(place);
+        }
+    }
+    (notice.text.window, notice.text.parts) = (change.window, change.parts);
+    for part in &mut notice.text.parts {
+        part.text = if part.part.is_one_line() { clean_line(&part.text) } else { clean_document(&part.text) };
+    }
+    notice.row.version = version;
+    notice.row.text = to_json(&notice.text)?;
+    notice.row.places = column::to_json("notices.places", &places)?;
+    if !rows::update(ctx.conn, &notice.row)? {
+        return Err(Refusal::Stale.into());
+    }
+    audit::record_in_community(ctx, access, Entry::NoticeChanged, &notice.row.id, &[])?;
+    let version = version.saturating_add(1);
+    Notice::from_row(ctx, rows::Notice { version, ..notice.row })
+}
+
+fn check_not_frozen(notice: &Notice) -> Result<()> {
+    if notice.row.digest.is_some() { Err(Refusal::NoticeFrozen.into()) } else { Ok(()) }
+}
+
+pub fn discard(ctx: &mut Context<'_>, access: &CommunityAccess, notice: &Notice, version: i64) -> Result<()> {
+    check_not_frozen(notice)?;
+    if !rows::discard(ctx.conn, &notice.row.id, version)? {
+        return Err(Refusal::Stale.into());
+    }
+    audit::record_in_community(ctx, access, Entry::NoticeDiscarded, &notice.row.id, &[])
+}
+
+/// Validates a draft. Returns its text with the poll's current digests, and all problems that prevent freezing it.
+fn validate(ctx: &mut Context<'_>, poll: &Poll, notice: &Notice) -> Result<(notice::Notice, Vec<InvalidField>)> {
+    let (kind, mut text) = (notice.text.kind, notice.text.clone());
+    let (digests, window) = with_poll_facts(ctx, poll, text.corrects, "", |facts| (names(kind, facts), window(kind, facts)))?;
+    let mut errors = Vec::new();
+    match digests {
+        Some(digests) => text.names = digests,
+        None => errors.push(InvalidField {
+            pointer: String::new(),
+            code: "too_early",
+            messages: ["表决还没有走到这一步".into(), "the poll has not come so far".into()],
+        }),
+    }
+    if kind.is_about_voting() && text.window != window {
+        let messages = ["与表决的投票时间不同".into(), "these are not the days of the voting".into()];
+        errors.push(InvalidField { pointer: "/window".into(), code: "window_differs", messages });
+    }
+    if notice.places.is_empty() {
+        let messages = ["请写明张贴在哪里".into(), "where it has to hang is missing".into()];
+        errors.push(InvalidField { pointer: "/places".into(), code: "empty", messages });
+    }
+    errors.extend(text.faults().into_iter().map(|fault| to_field_error(&fault, &text)));
+    // The gaps of a template, which come along when its text is copied.
+    let unfinished = text.parts.iter().filter(|part| part.text.contains(polls::GAP_START));
+    errors.extend(unfinished.map(|part| to_field_error(&NoticeFault::Gap(part.part), &text)));
+    Ok((text, errors))
+}
+
+/// Converts a problem in the notice text to a field error with a JSON pointer into the request.
+fn to_field_error(fault: &NoticeFault, text: &notice::Notice) -> InvalidField {
+    let part_index = |part| text.parts.iter().position(|entry| entry.part == part);
+    let pointer = match fault.part().and_then(part_index) {
+        Some(index) => format!("/parts/{index}/text"),
+        None if matches!(fault, NoticeFault::Window) => "/window".to_owned(),
+        None => "/parts".to_owned(),
+    };
+    InvalidField { pointer, code: fault.code(), messages: fault.words() }
+}
+
+/// Returns all problems that prevent a draft from being frozen.
+pub fn list_draft_faults(ctx: &mut Context<'_>, poll: &Poll, notice: &Notice) -> Result<Vec<InvalidField>> {
+    if notice.row.digest.is_some() { Ok(Vec::new()) } else { Ok(validate(ctx, poll, notice)?.1) }
+}
+
+/// Warnings about legal periods. They do not prevent freezing, because the chair may override a period with a reason.
+pub fn warnings(ctx: &Context<'_>, poll: &Poll, notice: &Notice) -> Vec<PeriodFault> {
+    let rules = poll.rules.rules();
+    let Ok(today) = rules.calendar.value.date_at(notice.row.frozen_at.unwrap_or(ctx.now)) else { return Vec::new() };
+    period::check(&notice.text, today, rules).err().into_iter().collect()
+}
+
+/// Freezes a draft: it becomes public and never changes again.
+pub fn freeze(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, notice: Notice, version: i64) -> Result<Notice> {
+    check_not_frozen(&notice)?;
+    if notice.row.version != version {
+        return Err(Refusal::Stale.into());
+    }
+    // This notice shows the texts of items before the poll is public.
+    if notice.text.kind == Kind::DraftRules {
+        polls::check_no_gaps(poll)?;
+    }
+    let (text, errors) = validate(ctx, poll, &notice)?;
+    if !errors.is_empty() {
+        return Err(Error::InvalidFields(errors));
+    }
+    let bytes = text.freeze().map_err(Faults).or_corrupt("notices.text")?;
+    let digest = Digest::of(&bytes).to_string();
+    if rows::by_digest(ctx.conn, &digest)?.is_some() {
+        return Err(Refusal::NoticeTwice.into());
+    }
+    let relayed_by = notice.decide_mark(ctx, &access.caller().account)?;
+    let row = rows::Notice { text: String::from_utf8(bytes).or_corrupt("notices.text")?, relayed_by, ..notice.row };
+    let (now, account_id) = (ctx.now, access.caller().account.clone());
+    if !rows::freeze(ctx.conn, &row, &digest, now, &account_id)? {
+        return Err(Refusal::Stale.into());
+    }
+    let details = [("poll", poll.row.id.as_str().into()), ("digest", digest.as_str().into())];
+    audit::record_in_community(ctx, access, Entry::NoticeFrozen, &row.id, &details)?;
+    let version = version.saturating_add(1);
+    Notice::from_row(
+        ctx,
+        rows::Notice { version, digest: Some(digest), frozen_at: Some(now), frozen_by: Some(account_id), ..row },
+    )
+}

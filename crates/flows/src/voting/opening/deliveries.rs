@@ -1,0 +1,457 @@
+//! Delivery of slips (送达): who handed a slip to whom, how and when. These records decide who must not confirm a voter's
+//! identity.
+//!
+//! Whoever delivers a slip may have read its credential, so they must not also confirm the voter (protocol.md Part I section 11).
+//! Records are therefore never deleted. If a wrong record is retracted, the slip counts as not delivered, but everybody named in
+//! the record still must not confirm the voter. Otherwise somebody could retract their record just before confirming.
+
+use std::collections::{BTreeMap, HashMap, HashSet};
+
+use yepiao_assembly::course::{CourseRefusal, Phase};
+use yepiao_election::roll::UnitAddress;
+use yepiao_store::accounts::membership;
+use yepiao_store::owners::message;
+use yepiao_store::voting::slip::{self, Slip, ValidSlip};
+use yepiao_store::voting::slip_delivery::{self as rows, Delivery, Retraction};
+pub use yepiao_store::voting::slip_delivery::{CorrectionReason, DeliveryMethod};
+use yepiao_store::voting::voter::{self, Voter, VoterSummary};
+use yepiao_store::{Millis, StoreError};
+
+use crate::accounts::audit::{self, Action};
+use crate::accounts::roles;
+use crate::voting::casting::requests::{self, RequestKind};
+use crate::voting::doors::visits;
+use crate::voting::opening::slips;
+use crate::voting::polls::{self, Poll};
+use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, Right};
+
+/// How far the deliverer's clock may be ahead of the server's, in milliseconds.
+const MAX_CLOCK_SKEW_MS: Millis = 5 * 60_000;
+/// Number of voters read in one batch.
+const BATCH_SIZE: i64 = 1000;
+/// Maximum number of records for one voter. There is a limit because [`may_know_credential`] reads all of them in one request.
+const MAX_RECORDS_PER_VOTER: usize = 50;
+
+/// A delivery to be recorded.
+pub struct DeliveryReport {
+    /// The slip's serial, as typed.
+    pub serial: String,
+    /// How the slip was delivered.
+    pub method: DeliveryMethod,
+    /// The time of delivery; `None` means now.
+    pub at: Option<Millis>,
+    /// The account of the person who delivered the slip; `None` means the caller.
+    pub delivered_by: Option<String>,
+}
+
+/// Records a delivery. Returns the record and the slip's voter.
+pub fn record_delivery(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    report: DeliveryReport,
+) -> Result<(Delivery, Voter)> {
+    check_delivery_phase(poll)?;
+    let id = poll.row.id.as_str();
+    let slip = slips::load_by_serial(ctx, id, &report.serial)?;
+    let voter = voter::by_number(ctx.conn, id, slip.number)?.ok_or(Fault::Impossible("a slip of nobody"))?;
+    if !access.may_work_in(&voter.building) {
+        return Err(Refusal::OtherBuilding.into());
+    }
+    let caller_id = &access.caller().account;
+    polls::check_no_conflict(ctx, poll, caller_id)?;
+    let handed_by = report.delivered_by.unwrap_or_else(|| caller_id.clone());
+    if handed_by != *caller_id {
+        check_may_deliver(ctx, access, &handed_by)?;
+        polls::check_no_conflict(ctx, poll, &handed_by)?;
+    }
+    let at = report.at.unwrap_or(ctx.now);
+    if at < slip.issued_at || at > ctx.now.saturating_add(MAX_CLOCK_SKEW_MS) {
+        return Err(Refusal::Field { field: "at", reason: FieldFault::Unknown }.into());
+    }
+    Ok((save_delivery(ctx, access, slip, report.method, handed_by, at)?, voter))
+}
+
+/// Stores the delivery of a slip. The caller must already have checked the poll's state, the people involved and the time.
+pub(crate) fn save_delivery(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    slip: Slip,
+    method: DeliveryMethod,
+    handed_by: String,
+    at: Millis,
+) -> Result<Delivery> {
+    let (id, caller_id) = (slip.poll_id.as_str(), &access.caller().account);
+    // A delivery made before the slip was voided can still be recorded, because the record shows who has handled the slip.
+    if slip.void_at.is_some_and(|void_at| at >= void_at) {
+        return Err(Refusal::SlipVoid.into());
+    }
+    if rows::list_by_voter(ctx.conn, id, slip.number)?.len() >= MAX_RECORDS_PER_VOTER {
+        return Err(Refusal::DeliveriesFull.into());
+    }
+    let row = Delivery {
+        id: ctx.new_id(),
+        poll_id: id.to_owned(),
+        number: slip.number,
+        slip_id: slip.id,
+        how: method,
+        handed_by,
+        handed_at: at,
+        recorded_by: caller_id.clone(),
+        recorded_at: ctx.now,
+    };
+    rows::add(ctx.conn, &row)?;
+    if slip.void_at.is_none() {
+        requests::end_at_door(ctx, (id, slip.number), RequestKind::Slip, at)?;
+    }
+    let details = [
+        ("voter", row.number.into()),
+        ("delivery", row.id.as_str().into()),
+        ("how", row.how.as_str().into()),
+        ("by", row.handed_by.as_str().into()),
+    ];
+    audit::record_in_community(ctx, access, Action::SlipDelivered, id, &details)?;
+    Ok(row)
+}
+
+/// Marks a delivery record as wrong, without deleting it. Only the chair and the people who made or recorded the delivery may do
+/// this. Returns the voter's number.
+pub(crate) fn retract(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    delivery: &str,
+    reason: CorrectionReason,
+) -> Result<i64> {
+    check_delivery_phase(poll)?;
+    let id = poll.row.id.as_str();
+    let row = rows::by_id(ctx.conn, id, delivery)?.ok_or(Error::NotFound)?;
+    let voter = voter::by_number(ctx.conn, id, row.number)?.ok_or(Fault::Impossible("a slip of nobody"))?;
+    if !access.may_work_in(&voter.building) {
+        return Err(Refusal::OtherBuilding.into());
+    }
+    let caller_id = &access.caller().account;
+    if *caller_id != row.handed_by && *caller_id != row.recorded_by && !access.has_right(Right::Conduct) {
+        return Err(Refusal::Forbidden.into());
+    }
+    let retraction = Retraction {
+        delivery_id: row.id,
+        poll_id: row.poll_id,
+        because: reason,
+        recorded_by: caller_id.clone(),
+        recorded_at: ctx.now,
+    };
+    rows::retract(ctx.conn, &retraction).map_err(|error| match error {
+        StoreError::Duplicate => Error::Refused(Refusal::DeliveryTakenBack),
+        other => other.into(),
+    })?;
+    requests::reopen(ctx, (id, row.number), RequestKind::Slip, row.recorded_at)?;
+    let details = [("voter", row.number.into()), ("delivery", delivery.into()), ("because", reason.as_str().into())];
+    audit::record_in_community(ctx, access, Action::SlipDeliveryTakenBack, id, &details)?;
+    Ok(row.number)
+}
+
+/// Checks that deliveries can be recorded now. This is allowed from the announcement until the result is counted, because
+/// canvassers often keep lists on paper and enter them later.
+pub(crate) fn check_delivery_phase(poll: &Poll) -> Result<()> {
+    match poll.phase() {
+        Phase::Announced | Phase::Open | Phase::Closed => Ok(()),
+        phase => Err(Refusal::Course(CourseRefusal::WrongPhase(phase)).into()),
+    }
+}
+
+/// Checks that an account belongs to staff of this community with a role that delivers slips.
+fn check_may_deliver(ctx: &mut Context<'_>, access: &CommunityAccess, account: &str) -> Result<()> {
+    let memberships = membership::list_in_community(ctx.conn, access.community(), account)?;
+    let is_allowed = memberships.iter().any(|row| roles::has_right(row.role, Right::DeliverSlips));
+    if is_allowed { Ok(()) } else { Err(Refusal::Field { field: "by", reason: FieldFault::Unknown }.into()) }
+}
+
+/// Whether this account could have seen the voter's credential: it issued, carried or recorded one of the voter's slips, or
+/// exported the poll's credentials. Retracted records count, and so do void slips, because a replacement has the same credential.
+/// Recording a delivery counts because that person had the serial and could otherwise name a colleague as the deliverer.
+pub(crate) fn may_know_credential(ctx: &mut Context<'_>, poll: &str, number: i64, account: &str) -> Result<bool> {
+    // Exports are recorded per poll, so an export counts for all voters. Other staff can confirm these voters instead.
+    if slip::has_exported_credentials(ctx.conn, poll, account)? {
+        return Ok(true);
+    }
+    let issued_slips = slip::list_by_voter(ctx.conn, poll, number)?;
+    let deliveries = rows::list_by_voter(ctx.conn, poll, number)?;
+    let was_in_transit = |at: Millis| {
+        let mut valid = issued_slips.iter().filter(|slip| slip.sent.is_none() && slip.void_at.is_none_or(|void_at| at < void_at));
+        valid.any(|slip| slip.issued_at <= at && !deliveries.iter().any(|row| row.slip_id == slip.id && row.handed_at < at))
+    };
+    Ok(issued_slips.iter().any(|slip| slip.issued_by == account)
+        || visits::has_carried_slip(ctx, (poll, number), account, was_in_transit)?
+        || deliveries.iter().any(|row| row.handed_by == account || row.recorded_by == account))
+}
+
+/// The slips and delivery records of a range of voters.
+struct SlipBatch {
+    /// Valid slips by voter.
+    valid_slips: HashMap<i64, ValidSlip>,
+    /// Ids of the failed SMS messages that contained a slip's serial ([`super::remote`]).
+    failed_message_ids: HashSet<String>,
+    /// Delivery records by voter, oldest first.
+    records: HashMap<i64, Vec<Delivery>>,
+    /// The reason for each retracted record, by record id.
+    retraction_reasons: HashMap<String, CorrectionReason>,
+}
+
+impl SlipBatch {
+    /// Reads the slips of a range of voter numbers.
+    fn load(ctx: &mut Context<'_>, poll: &str, numbers: (i64, i64)) -> Result<Self> {
+        let slips = slip::list_valid_in_range(ctx.conn, poll, numbers)?;
+        let messages: Vec<&str> = slips.iter().filter_map(|slip| slip.message.as_deref()).collect();
+        let failed_message_ids = message::failed_ids(ctx.conn, &messages)?.into_iter().collect();
+        let valid = slips.into_iter().map(|slip| (slip.number, slip)).collect();
+        let rows = rows::list_in_range(ctx.conn, poll, numbers)?;
+        let ids: Vec<&str> = rows.iter().map(|row| row.id.as_str()).collect();
+        let retraction_reasons =
+            rows::retractions(ctx.conn, &ids)?.into_iter().map(|row| (row.delivery_id, row.because)).collect();
+        let mut records: HashMap<i64, Vec<Delivery>> = HashMap::new();
+        for row in rows {
+            records.entry(row.number).or_default().push(row);
+        }
+        Ok(Self { valid_slips: valid, failed_message_ids, records, retraction_reasons })
+    }
+
+    /// The state of a voter's slip. The delivery method comes from the latest record that was not retracted.
+    /// [`unreached`](yepiao_store::voting::unreached) counts by the same rule.
+    fn state(&self, number: i64) -> State {
+        let Some(slip) = self.valid_slips.get(&number) else { return State::Void };
+        let mut records = self.records.get(&number).into_iter().flatten().rev();
+        if let Some(row) = records.find(|row| row.slip_id == slip.id && !self.retraction_reasons.contains_key(&row.id)) {
+            return State::HandedOver(row.how);
+        }
+        let sms_failed = slip.message.as_ref().is_some_and(|message| self.failed_message_ids.contains(message));
+        match (&slip.sent, sms_failed) {
+            (None, _) => State::Waiting,
+            (Some(_), false) => State::Sent,
+            (Some(_), true) => State::NotSent,
+        }
+    }
+
+    /// Builds a voter's summary, with the state of their slip and all delivery records.
+    fn summary(&mut self, voter: VoterSummary, state: State) -> SlipSummary {
+        let valid_slip_id = self.valid_slips.get(&voter.number).map(|slip| slip.id.as_str());
+        let records = self.records.remove(&voter.number).unwrap_or_default().into_iter().map(|record| DeliveryRecord {
+            is_for_valid_slip: valid_slip_id == Some(record.slip_id.as_str()),
+            retraction_reason: self.retraction_reasons.get(&record.id).copied(),
+            row: record,
+        });
+        let VoterSummary { number, area, building, stair, room, masked_name: name, .. } = voter;
+        let unit = UnitAddress { building, stair, room };
+        SlipSummary { number, area, unit, name, state, is_served_otherwise: false, records: records.collect() }
+    }
+}
+
+/// Calls `f` with each voter of a poll and the state of their slip, in the order of the roll. A canvasser sees only the voters in
+/// their assigned buildings.
+pub(crate) fn for_each_voter(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    mut f: impl FnMut(VoterSummary, State) -> Result<()>,
+) -> Result<()> {
+    let mut after = 0;
+    loop {
+        let voters = voter::summaries(ctx.conn, poll, after, BATCH_SIZE)?;
+        let (Some(first), Some(last)) = (voters.first(), voters.last()) else { return Ok(()) };
+        let batch = SlipBatch::load(ctx, poll, (first.number, last.number))?;
+        after = last.number;
+        for voter in voters.into_iter().filter(|voter| access.may_work_in(&voter.building)) {
+            let state = batch.state(voter.number);
+            f(voter, state)?;
+        }
+    }
+}
+
+/// The number of voters in one stair, grouped by the state of their slip.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct StairCounts {
+    /// The number of voters who received their slip in person.
+    pub in_person: u64,
+    /// The number of voters whose slip was delivered to a member of their household.
+    pub household: u64,
+    /// The number of voters whose slip was put into their letterbox.
+    pub letterbox: u64,
+    /// The number of voters whose slip was sent by post.
+    pub post: u64,
+    /// The number of voters whose slip was sent by SMS.
+    pub sent: u64,
+    /// The number of voters who have no slip because their SMS could not be sent.
+    pub send_failed: u64,
+    /// The number of voters whose slip has not been delivered yet.
+    pub waiting: u64,
+    /// The number of voters whose slip was voided and not replaced.
+    pub voided: u64,
+}
+
+/// Counts slips by state for each building and stair. A canvasser sees only their assigned buildings.
+pub fn count_slips_by_stair(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<BTreeMap<(String, String), StairCounts>> {
+    let id = poll.row.id.as_str();
+    voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
+    let mut stairs: BTreeMap<(String, String), StairCounts> = BTreeMap::new();
+    for_each_voter(ctx, access, id, |voter, state| {
+        let stair = stairs.entry((voter.building, voter.stair)).or_default();
+        let counter = match state {
+            State::HandedOver(DeliveryMethod::InPerson) => &mut stair.in_person,
+            State::HandedOver(DeliveryMethod::Household) => &mut stair.household,
+            State::HandedOver(DeliveryMethod::Letterbox) => &mut stair.letterbox,
+            State::HandedOver(DeliveryMethod::Post) => &mut stair.post,
+            State::Sent => &mut stair.sent,
+            State::NotSent => &mut stair.send_failed,
+            State::Waiting => &mut stair.waiting,
+            State::Void => &mut stair.voided,
+        };
+        *counter = counter.saturating_add(1);
+        Ok(())
+    })?;
+    Ok(stairs)
+}
+
+/// A delivery record as it is shown in the list of slips.
+pub struct DeliveryRecord {
+    /// The stored row.
+    pub row: Delivery,
+    /// Whether the record refers to the voter's valid slip.
+    pub is_for_valid_slip: bool,
+    /// Why the record was retracted, if it was.
+    pub retraction_reason: Option<CorrectionReason>,
+}
+
+/// The state of a voter's slip.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, strum::IntoStaticStr, strum::VariantNames)]
+#[serde(into = "&str")]
+#[strum(serialize_all = "snake_case")]
+pub enum State {
+    /// The slip was delivered by this method.
+    HandedOver(DeliveryMethod),
+    /// The slip was sent by SMS.
+    Sent,
+    /// The SMS could not be sent. The chair must send another one or have a slip printed.
+    NotSent,
+    /// The slip is valid and has not been delivered yet.
+    Waiting,
+    /// The slip was voided and not replaced.
+    Void,
+}
+
+impl State {
+    /// Whether the voter has no slip that they can use.
+    pub(crate) const fn needs_delivery(self) -> bool {
+        matches!(self, Self::Waiting | Self::NotSent | Self::Void)
+    }
+}
+
+/// A voter with the state of their slip.
+pub struct SlipSummary {
+    /// The voter's number.
+    pub number: i64,
+    /// Area in 0.01 m².
+    pub area: i64,
+    /// The address to which the slip is delivered.
+    pub unit: UnitAddress,
+    /// The masked name: `王**`.
+    pub name: String,
+    pub state: State,
+    /// Whether a paper ballot or a public notice has taken the slip's place. Only the register's `mark_served` sets it.
+    pub is_served_otherwise: bool,
+    /// All delivery records, oldest first.
+    pub records: Vec<DeliveryRecord>,
+}
+
+impl SlipSummary {
+    /// The delivery record that applies to the voter's valid slip.
+    pub fn delivery(&self) -> Option<&DeliveryRecord> {
+        self.records.iter().rfind(|record| record.is_for_valid_slip && record.retraction_reason.is_none())
+    }
+}
+
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Filter<'a> {
+    /// Selects only the voters in this building. Any spelling of its name is accepted.
+    pub building: Option<&'a str>,
+    /// Selects only the voters in this stair.
+    pub stair: Option<&'a str>,
+    /// Whether to select only the slips that have not been delivered yet.
+    pub waiting: bool,
+}
+
+impl Filter<'_> {
+    fn selects_all(self, access: &CommunityAccess) -> bool {
+        self.building.is_none() && self.stair.is_none() && !self.waiting && access.allowed_buildings().is_none()
+    }
+}
+
+/// How many voters [`list`] has in all, if that is known without reading them.
+pub fn find_total(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, filter: Filter<'_>) -> Result<Option<i64>> {
+    Ok(voter::find_voter_list(ctx.conn, &poll.row.id)?.filter(|_| filter.selects_all(access)).map(|list| list.people))
+}
+
+/// Returns a voter's slip with its delivery records. Returns `None` if the caller is a canvasser for other buildings.
+pub(crate) fn find_by_voter(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    number: i64,
+) -> Result<Option<SlipSummary>> {
+    let id = poll.row.id.as_str();
+    voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
+    let voter = voter::summaries(ctx.conn, id, number.saturating_sub(1), 1)?.pop();
+    let Some(voter) = voter.filter(|voter| voter.number == number && access.may_work_in(&voter.building)) else {
+        return Ok(None);
+    };
+    let mut batch = SlipBatch::load(ctx, id, (number, number))?;
+    let state = batch.state(number);
+    Ok(Some(batch.summary(voter, state)))
+}
+
+/// Returns a page of voters with their slips and delivery records, in the order of the roll, starting after the given voter
+/// number. A canvasser sees only their assigned buildings.
+pub fn list(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    filter: Filter<'_>,
+    (mut after, limit): (i64, i64),
+) -> Result<Vec<SlipSummary>> {
+    let id = poll.row.id.as_str();
+    voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
+    let address = UnitAddress {
+        building: filter.building.unwrap_or_default().to_owned(),
+        stair: filter.stair.unwrap_or_default().to_owned(),
+        room: String::new(),
+    };
+    let UnitAddress { building, stair, .. } = crate::owners::rolls::normalize_address(ctx, access.community(), &address)?;
+    let matches_filter = |voter: &VoterSummary| {
+        (filter.building.is_none() || voter.building == building)
+            && (filter.stair.is_none() || voter.stair == stair)
+            && access.may_work_in(&voter.building)
+    };
+    let batch_size = if filter.selects_all(access) { limit } else { BATCH_SIZE };
+    let max = usize::try_from(limit).unwrap_or_default();
+    let mut summaries = Vec::new();
+    loop {
+        let voters = voter::summaries(ctx.conn, id, after, batch_size)?;
+        let Some(last) = voters.last() else { return Ok(summaries) };
+        after = last.number;
+        let voters: Vec<VoterSummary> = voters.into_iter().filter(|voter| matches_filter(voter)).collect();
+        let (Some(first), Some(last)) = (voters.first(), voters.last()) else { continue };
+        let mut batch = SlipBatch::load(ctx, id, (first.number, last.number))?;
+        for voter in voters {
+            let state = batch.state(voter.number);
+            if !filter.waiting || state == State::Waiting {
+                summaries.push(batch.summary(voter, state));
+            }
+            if summaries.len() >= max {
+                return Ok(summaries);
+            }
+        }
+    }
+}

@@ -1,0 +1,50 @@
+//! Lists the questions and the paper ballots to print. Only papers that are issued to a voter and not yet returned are listed.
+
+use yepiao_election::package::Agenda;
+use yepiao_store::voting::paper::{self, Paper};
+use yepiao_store::voting::voter::{self, Voter};
+
+use crate::accounts::audit::{self, Action};
+use crate::voting::opening::voters::VoterFilter;
+use crate::voting::paper::hand_out::IssuedPaper;
+use crate::voting::paper::{check_can_issue_papers, check_teller, decrypt_serial};
+use crate::voting::polls::{self, Poll};
+use crate::{CommunityAccess, Context, Refusal, Result};
+
+/// Returns the questions and each voter's latest paper (earlier ones are void), in the order of the roll. Fails if no papers were
+/// issued. Only the poll's tellers may call this.
+pub fn list_printable_papers(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    filter: &VoterFilter,
+) -> Result<(Agenda, Vec<IssuedPaper>)> {
+    check_teller(ctx, access, poll)?;
+    check_can_issue_papers(poll)?;
+    let id = poll.row.id.as_str();
+    let mut papers = paper::all(ctx.conn, id)?;
+    papers.sort_by(|a, b| (a.number, a.issued_at, &a.id).cmp(&(b.number, b.issued_at, &b.id)));
+    let mut printable_papers = Vec::new();
+    let voters: Vec<Voter> = voter::all(ctx.conn, id)?.into_iter().filter(|voter| filter.matches(voter)).collect();
+    if voters.is_empty() {
+        return Err(filter.no_match_refusal().into());
+    }
+    for voter in &voters {
+        let last = papers.partition_point(|paper| paper.number <= Some(voter.number)).checked_sub(1);
+        let last = last.and_then(|index| papers.get(index)).filter(|paper| is_outstanding(paper, voter.number));
+        if let Some(paper) = last {
+            printable_papers.push(IssuedPaper::new(voter, &decrypt_serial(ctx, paper)?));
+        }
+    }
+    if printable_papers.is_empty() {
+        return Err(Refusal::PaperNotIssued.into());
+    }
+    audit::record_in_community(ctx, access, Action::PaperFormsPrinted, id, &[("papers", printable_papers.len().into())])?;
+    let mut package = polls::package(ctx, poll)?;
+    polls::mark_removed_candidates(&mut package, &poll.removed_candidates);
+    Ok((package, printable_papers))
+}
+
+fn is_outstanding(paper: &Paper, number: i64) -> bool {
+    paper.number == Some(number) && paper.returned_at.is_none()
+}

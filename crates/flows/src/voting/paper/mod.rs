@@ -1,0 +1,120 @@
+//! Paper ballots (纸质选票; protocol.md Part I section 13) are issued, returned, counted and logged as a signed sheet.
+//!
+//! A paper is handed out in an envelope with a serial, which identifies the voter. The ballot inside shows only the area, which
+//! the law requires for the count. To keep choices secret, tellers enter totals and never single ballots. Each teller counts
+//! independently and sees the other's totals only once they match.
+//!
+//! Two people handle every paper: whoever hands it out may not receive it back ([`receive()`]), and two tellers count it. Tellers
+//! have no keys. Both sign the printed sheet by hand; one uploads the scan, the other checks it and seals the sheet
+//! ([`sheet()`]). The service then signs `paper.json` with the poll's key for that file, which names both tellers and includes
+//! the scan's digest.
+//!
+//! If a voter votes on paper and electronically, the rule set decides which vote counts. The log applies this rule when the
+//! envelope is returned ([`yepiao_election::log::stage`]).
+
+pub mod boxes;
+mod count;
+mod form;
+mod hand_out;
+pub mod offline;
+mod receive;
+pub mod seals;
+mod sheet;
+mod state;
+
+pub use count::{CountRestart, Tally, list_areas, restart_count, submit_tally};
+pub use form::list_printable_papers;
+pub use hand_out::{IssuedPaper, PaperRequest, Recipients, create_stock, issue, record_handover};
+pub use receive::{EnvelopeVerdict, ReceivedPaper, Verdict, receive};
+pub(crate) use sheet::load_logged_sheet;
+pub use sheet::{SheetData, is_ready, save_scan, scan, seal, sheet, totals};
+pub use state::{PaperProgress, PaperState, PaperSummary, count_printed, list, list_by_voter, state};
+use yepiao_assembly::course::{CourseRefusal, Phase};
+use yepiao_crypto::hash::Digest;
+use yepiao_election::channels::line::{Channel, Line, minute};
+use yepiao_election::rules::Identification;
+use yepiao_election::serial::Serial;
+use yepiao_store::accounts::account;
+use yepiao_store::voting::paper::{self, Paper};
+
+use crate::accounts::roles::Role;
+use crate::voting::polls::{Poll, check_no_conflict};
+use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, StorageLocation};
+
+const SERIAL_COLUMN: &str = "papers.serial";
+
+/// A teller or canvasser who is appointed for a poll.
+pub(crate) struct Appointee {
+    account: String,
+    /// The name, as in the published list of tellers.
+    name: String,
+}
+
+impl Appointee {
+    /// Returns the teller's name. Adds a suffix if the other teller has the same name, because the record must distinguish them.
+    fn distinct_name(&self, other: &str) -> String {
+        if self.name == other { format!("{other}（二）") } else { self.name.clone() }
+    }
+}
+
+/// Checks that the caller was appointed to one of these roles for this poll. Also checks that no conflict of interest has arisen
+/// since the appointment.
+pub(crate) fn check_appointed(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, roles: &[Role]) -> Result<Appointee> {
+    let account = access.caller().account.clone();
+    access.check_appointed(ctx, &poll.row.id, roles)?;
+    check_no_conflict(ctx, poll, &account)?;
+    let name = account::by_id(ctx.conn, &account)?.ok_or(Refusal::SessionEnded)?.name;
+    Ok(Appointee { account, name })
+}
+
+/// Checks that the caller is a teller of this poll.
+pub(crate) fn check_teller(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Appointee> {
+    check_appointed(ctx, access, poll, &[Role::Teller])
+}
+
+fn wrong_phase_error(poll: &Poll) -> Error {
+    Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into()
+}
+
+/// Checks that papers can be printed and handed out now: from the announcement until the voting ends.
+pub(crate) fn check_can_issue_papers(poll: &Poll) -> Result<()> {
+    if matches!(poll.phase(), Phase::Announced | Phase::Open) { Ok(()) } else { Err(wrong_phase_error(poll)) }
+}
+
+/// The digest used to look up a paper's serial. It differs from a slip's digest, so the two cannot be confused.
+fn digest(ctx: &Context<'_>, poll: &str, serial: &Serial) -> String {
+    ctx.vault.keyed_digest("paper", &[poll, &serial.to_string()])
+}
+
+/// Finds a paper by the serial that a user entered.
+fn find(ctx: &mut Context<'_>, poll: &Poll, serial: &str) -> Result<(Paper, Serial)> {
+    let serial = Serial::parse(serial).map_err(|_| Refusal::PaperUnknown)?;
+    let digest = digest(ctx, &poll.row.id, &serial);
+    let row = paper::by_digest(ctx.conn, &poll.row.id, &digest)?.ok_or(Refusal::PaperUnknown)?;
+    Ok((row, serial))
+}
+
+fn decrypt_serial(ctx: &Context<'_>, paper: &Paper) -> Result<Serial> {
+    let text = ctx.vault.open_text(StorageLocation(SERIAL_COLUMN, &paper.id), &paper.serial)?;
+    Ok(text.parse().or_fault("invalid serial of a paper")?)
+}
+
+/// The lines of `ballots.jsonl` for logged papers, in log order. Each names the teller who identified the voter.
+pub(crate) fn load_ballot_lines(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<Line>> {
+    let mut lines = Vec::new();
+    for row in paper::all(ctx.conn, poll)? {
+        let (Some(idx), Some(serial_digest), Some(name)) = (row.log_idx, row.serial_digest, row.attested_by) else { continue };
+        let leaf = super::log::leaf(ctx, poll, idx)?;
+        let serial_digest: Digest = serial_digest.parse().or_fault("invalid serial digest")?;
+        lines.push(Line {
+            index: leaf.index,
+            channel: Channel::Paper,
+            level: Identification::Witness,
+            time: minute(leaf.time),
+            serial_digest,
+            attested_by: vec![name],
+        });
+    }
+    lines.sort_by_key(|line| line.index);
+    Ok(lines)
+}

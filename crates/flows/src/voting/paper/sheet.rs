@@ -1,0 +1,170 @@
+//! The count sheet of the paper ballots (纸质选票计票单). Both tellers sign it by hand; it is then sealed and logged.
+
+use yepiao_assembly::course::Phase;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::log::leaf::Entry;
+use yepiao_election::paper::{Counting, QuestionTotals, Serials, Sheet, Teller};
+use yepiao_election::parameters::Question;
+use yepiao_store::base::file::StoredMediaType;
+use yepiao_store::voting::paper::{self, Count};
+use zeroize::Zeroizing;
+
+use crate::accounts::audit::{self, Action};
+use crate::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::voting::paper::count::parse_totals;
+use crate::voting::paper::state::{count_papers_by_state, to_teller};
+use crate::voting::paper::{Appointee, check_teller, wrong_phase_error};
+use crate::voting::polls::Poll;
+use crate::voting::{log, opening};
+use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt as _};
+
+/// The count on which both tellers agree, and their entries.
+fn load_agreed_count(ctx: &mut Context<'_>, poll: &Poll) -> Result<(Count, Vec<paper::Tally>)> {
+    let count = paper::find_count(ctx.conn, &poll.row.id)?.filter(|count| count.agreed).ok_or(Refusal::PapersNotAgreed)?;
+    let tallies = paper::tallies(ctx.conn, &poll.row.id, count.round)?;
+    Ok((count, tallies))
+}
+
+/// Checks that the caller is one of the two tellers who counted, and that the sheet is not sealed yet.
+fn check_counted_by_caller(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<(Appointee, Count, Vec<paper::Tally>)> {
+    let caller = check_teller(ctx, access, poll)?;
+    if poll.phase() != Phase::Closed {
+        return Err(wrong_phase_error(poll));
+    }
+    let (count, tallies) = load_agreed_count(ctx, poll)?;
+    if count.sheet.is_some() {
+        return Err(Refusal::PapersCounted.into());
+    }
+    if !tallies.iter().any(|tally| tally.account_id == caller.account) {
+        return Err(Refusal::CountedByOthers.into());
+    }
+    Ok((caller, count, tallies))
+}
+
+/// The data of the sheet to be printed and signed.
+pub struct SheetData {
+    /// The number of papers in each state.
+    pub serials: Serials,
+    /// The tellers who counted.
+    pub tellers: Vec<Teller>,
+    pub ballot_questions: Vec<Question>,
+    pub questions: Vec<QuestionTotals>,
+}
+
+/// Returns the totals, or [`Refusal::PapersNotAgreed`] if the two tellers do not agree yet.
+pub fn totals(ctx: &mut Context<'_>, poll: &Poll) -> Result<SheetData> {
+    let (_, tallies) = load_agreed_count(ctx, poll)?;
+    let first = tallies.first().ok_or(Fault::Impossible("a counting without tallies"))?;
+    let opened = opening::load_active_opening(ctx, poll)?;
+    Ok(SheetData {
+        ballot_questions: opened.election.parameters().questions.clone(),
+        serials: count_papers_by_state(ctx, &poll.row.id)?,
+        tellers: tallies.iter().map(to_teller).collect::<Result<_>>()?,
+        questions: parse_totals(&first.content)?,
+    })
+}
+
+/// Stores or replaces the scan of the signed sheet and returns its digest. Only the two tellers who counted may do this.
+pub fn save_scan(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, scan: &SanitisedFile) -> Result<String> {
+    let (caller, mut count, _) = check_counted_by_caller(ctx, access, poll)?;
+    let owner = Owner(Kind::PaperSheet, &poll.row.id);
+    files::delete_all(ctx, owner)?;
+    let file = files::save(ctx, access.community(), owner, scan, None)?;
+    (count.scan, count.scan_by) = (Some(file.digest.clone()), Some(caller.account));
+    paper::save_count(ctx.conn, &count, true)?;
+    let details = [("scan", file.digest.as_str().into())];
+    audit::record_in_community(ctx, access, Action::PaperSheetScanned, &poll.row.id, &details)?;
+    Ok(file.digest)
+}
+
+/// The scan, with its MIME type.
+pub fn scan(ctx: &mut Context<'_>, poll: &Poll) -> Result<(StoredMediaType, Zeroizing<Vec<u8>>)> {
+    let owner = Owner(Kind::PaperSheet, &poll.row.id);
+    let file = files::list(ctx, owner)?.into_iter().next().ok_or(Error::NotFound)?;
+    let (row, bytes) = files::open(ctx, owner, &file.id)?;
+    Ok((row.media, bytes))
+}
+
+/// Seals the sheet by signing it with the poll's key and logging it. Only the teller who did not upload the scan may do this.
+/// `scan_digest` is the digest of the scan that this teller checked.
+pub fn seal(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, scan_digest: &str) -> Result<Digest> {
+    let (caller, mut count, tallies) = check_counted_by_caller(ctx, access, poll)?;
+    let scan = count.scan.clone().ok_or(Refusal::ScanMissing)?;
+    if scan != scan_digest {
+        return Err(Refusal::Stale.into());
+    }
+    if count.scan_by.as_ref() == Some(&caller.account) {
+        return Err(Refusal::PaperSameHand.into());
+    }
+    let [first, second] = tallies.as_slice() else { return Err(Fault::Impossible("not two tallies").into()) };
+    let opened = opening::load_active_opening(ctx, poll)?;
+    let sheet = Sheet {
+        phi: opened.election.phi().to_owned(),
+        serials: count_papers_by_state(ctx, &poll.row.id)?,
+        counting: Some(Counting {
+            tellers: [to_teller(first)?, to_teller(second)?],
+            scan: scan.parse().or_fault("invalid digest")?,
+        }),
+        questions: parse_totals(&first.content)?,
+    };
+    let digest = log_sheet(ctx, poll, &mut count, &sheet)?;
+    let details = [("sheet", digest.to_string().into()), ("scan", scan.into())];
+    audit::record_in_community(ctx, access, Action::PaperSheetSealed, &poll.row.id, &details)?;
+    Ok(digest)
+}
+
+/// Signs, logs and stores a sheet.
+fn log_sheet(ctx: &mut Context<'_>, poll: &Poll, count: &mut Count, sheet: &Sheet) -> Result<Digest> {
+    let id = poll.row.id.as_str();
+    let key = log::signing_key(ctx, id, log::Purpose::Paper)?;
+    let bytes = sheet.sign(&key).or_corrupt("paper_counts.sheet")?;
+    let digest = Digest::of(&bytes);
+    log::append(ctx, id, Entry::Sheet { sha256: digest })?;
+    count.sheet = Some(String::from_utf8(bytes).or_corrupt("paper_counts.sheet")?);
+    count.sealed_at = Some(ctx.now);
+    let exists = paper::find_count(ctx.conn, id)?.is_some();
+    paper::save_count(ctx.conn, count, exists)?;
+    Ok(digest)
+}
+
+/// Whether [`sheet`] can return a sheet: the tellers have sealed it, or no envelope was returned.
+pub fn is_ready(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let sealed = paper::find_count(ctx.conn, &poll.row.id)?.is_some_and(|count| count.sheet.is_some());
+    Ok(sealed || count_papers_by_state(ctx, &poll.row.id)?.returned == 0)
+}
+
+/// Loads `paper.json` exactly as it was logged.
+pub(crate) fn load_logged_sheet(ctx: &mut Context<'_>, id: &str) -> Result<String> {
+    let sheet = paper::find_count(ctx.conn, id)?.and_then(|count| count.sheet);
+    Ok(sheet.ok_or(Fault::Impossible("a sheet in the log that nobody has"))?)
+}
+
+/// Returns `paper.json` of a closed poll. It is logged before the electronic count, so that nobody can adjust one count after
+/// seeing the other. If no envelope was returned, the first call creates the sheet. Otherwise this fails with
+/// [`Refusal::PapersNotAgreed`] until the tellers seal it. The caller must have locked the poll
+/// ([`crate::voting::polls::lock`]).
+pub fn sheet(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<u8>> {
+    let id = poll.row.id.as_str();
+    let stored = paper::find_count(ctx.conn, id)?;
+    if let Some(sheet) = stored.as_ref().and_then(|count| count.sheet.clone()) {
+        return Ok(sheet.into_bytes());
+    }
+    if poll.phase() != Phase::Closed {
+        return Err(wrong_phase_error(poll));
+    }
+    let recorded = count_papers_by_state(ctx, id)?;
+    if recorded.returned > 0 {
+        return Err(Refusal::PapersNotAgreed.into());
+    }
+    let opened = opening::load_active_opening(ctx, poll)?;
+    let questions = opened.election.parameters().questions.iter().map(|question| question.answers.len());
+    let mut sheet = Sheet::empty(opened.election.phi(), questions);
+    sheet.serials = recorded;
+    let mut count = super::count::new_paper_count(id);
+    log_sheet(ctx, poll, &mut count, &sheet)?;
+    Ok(count.sheet.unwrap_or_default().into_bytes())
+}

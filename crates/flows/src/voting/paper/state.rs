@@ -1,0 +1,149 @@
+//! Reports how many paper ballots are in each state and how far their count has progressed. It never reveals the votes.
+
+use std::collections::BTreeMap;
+
+use yepiao_election::exposure::is_small;
+use yepiao_election::paper::{Serials, Teller};
+use yepiao_election::roll::UnitAddress;
+use yepiao_store::voting::paper::{self, InvalidReason, PaperStatus, Tally};
+use yepiao_store::voting::voter;
+use yepiao_store::{Millis, text_enum};
+
+use crate::base::column;
+use crate::voting::paper::count::{CountRestart, parse_restarts};
+use crate::voting::paper::{check_teller, decrypt_serial};
+use crate::voting::polls::Poll;
+use crate::{CommunityAccess, Context, Fault, Result};
+
+text_enum! {
+    pub enum PaperState { Unused, Issued, HandedOver, Valid, Void, Duplicate }
+}
+
+/// The state of a poll's paper ballots.
+pub struct PaperProgress {
+    /// The number of papers in each state.
+    pub serials: Serials,
+    /// The number of returned papers that are not valid, by reason.
+    pub reasons: BTreeMap<String, u64>,
+    /// The current round of counting, starting at 1.
+    pub round: i64,
+    /// The tellers who have entered totals in this round.
+    pub tellers: Vec<Teller>,
+    /// JSON pointers to the totals on which the two tellers disagreed in the previous round.
+    pub differences: Vec<String>,
+    /// Whether two tellers agree on the totals.
+    pub agreed: bool,
+    /// SHA-256 of the scan of the signed sheet.
+    pub scan: Option<String>,
+    pub sealed_at: Option<Millis>,
+    /// Each time that the count was restarted after two tellers had agreed on the totals.
+    pub restarts: Vec<CountRestart>,
+    /// Whether so few people voted on paper that the totals could reveal how somebody voted.
+    pub may_reveal_choices: bool,
+}
+
+pub(super) fn count_papers_by_state(ctx: &mut Context<'_>, poll: &str) -> Result<Serials> {
+    Ok(count_by_state(&paper::all(ctx.conn, poll)?).0)
+}
+
+fn count_by_state(rows: &[paper::Paper]) -> (Serials, BTreeMap<String, u64>) {
+    let count = |predicate: &dyn Fn(&paper::Paper) -> bool| {
+        u64::try_from(rows.iter().filter(|row| predicate(row)).count()).unwrap_or(u64::MAX)
+    };
+    let count_with_status = |status: PaperStatus| count(&|row| row.fate == Some(status));
+    let (printed, issued, returned) =
+        (count(&|_| true), count(&|row| row.number.is_some()), count(&|row| row.returned_at.is_some()));
+    let serials = Serials {
+        printed,
+        issued,
+        unused: printed.saturating_sub(issued),
+        returned,
+        outstanding: issued.saturating_sub(returned),
+        valid: count_with_status(PaperStatus::Valid),
+        void: count_with_status(PaperStatus::Void),
+        duplicate: count_with_status(PaperStatus::Duplicate),
+    };
+    let mut reasons: BTreeMap<String, u64> = BTreeMap::new();
+    for reason in rows.iter().filter_map(|row| row.because) {
+        let sum = reasons.entry(reason.as_str().to_owned()).or_default();
+        *sum = sum.saturating_add(1);
+    }
+    (serials, reasons)
+}
+
+/// Returns the teller who entered these totals, as named on the sheet.
+pub(super) fn to_teller(tally: &Tally) -> Result<Teller> {
+    let entered = u64::try_from(tally.entered_at)?;
+    Ok(Teller { name: tally.name.clone(), entered })
+}
+
+pub fn state(ctx: &mut Context<'_>, poll: &Poll) -> Result<PaperProgress> {
+    let id = poll.row.id.as_str();
+    let (serials, reasons) = count_by_state(&paper::all(ctx.conn, id)?);
+    let count = paper::find_count(ctx.conn, id)?;
+    let round = count.as_ref().map_or(1, |count| count.round);
+    let entered = paper::tallies(ctx.conn, id, round)?.iter().map(to_teller).collect::<Result<_>>()?;
+    let differences = count.as_ref().map_or("[]", |count| &count.differences);
+    Ok(PaperProgress {
+        may_reveal_choices: is_small(serials.valid),
+        serials,
+        reasons,
+        round,
+        tellers: entered,
+        differences: column::from_json("paper_counts.differences", differences)?,
+        restarts: count.as_ref().map_or(Ok(Vec::new()), parse_restarts)?,
+        agreed: count.as_ref().is_some_and(|count| count.agreed),
+        scan: count.as_ref().and_then(|count| count.scan.clone()),
+        sealed_at: count.and_then(|count| count.sealed_at),
+    })
+}
+
+/// A paper in the list.
+pub struct PaperSummary {
+    /// The paper's id, used as the pagination cursor.
+    pub id: String,
+    /// The serial: `ABCD-EFGH`.
+    pub serial: String,
+    /// The voter's number and address, once the paper is issued.
+    pub voter: Option<(i64, UnitAddress)>,
+    pub state: PaperState,
+    /// Why the paper is not valid.
+    pub reason: Option<InvalidReason>,
+}
+
+/// Returns a page of papers in the order in which they were printed. Only the poll's tellers may call this.
+pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, after: &str, limit: i64) -> Result<Vec<PaperSummary>> {
+    check_teller(ctx, access, poll)?;
+    paper::page(ctx.conn, &poll.row.id, after, limit)?.into_iter().map(|row| summarize_paper(ctx, row)).collect()
+}
+
+/// How many papers [`list`] has in all.
+pub fn count_printed(ctx: &mut Context<'_>, poll: &Poll) -> Result<i64> {
+    Ok(paper::count(ctx.conn, &poll.row.id)?)
+}
+
+/// Lists a voter's papers, oldest first. Only the poll's tellers may call this.
+pub fn list_by_voter(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, number: i64) -> Result<Vec<PaperSummary>> {
+    check_teller(ctx, access, poll)?;
+    paper::list_by_voter(ctx.conn, &poll.row.id, number)?.into_iter().map(|row| summarize_paper(ctx, row)).collect()
+}
+
+fn summarize_paper(ctx: &mut Context<'_>, row: paper::Paper) -> Result<PaperSummary> {
+    let voter = match row.number {
+        None => None,
+        Some(number) => {
+            let voter = voter::by_number(ctx.conn, &row.poll_id, number)?.ok_or(Fault::Impossible("a paper of nobody"))?;
+            Some((number, UnitAddress { building: voter.building, stair: voter.stair, room: voter.room }))
+        }
+    };
+    let state = match (row.fate, row.handed_at, row.issued_at) {
+        (Some(PaperStatus::Valid), ..) => PaperState::Valid,
+        (Some(PaperStatus::Void), ..) => PaperState::Void,
+        (Some(PaperStatus::Duplicate), ..) => PaperState::Duplicate,
+
+        (None, Some(_), _) => PaperState::HandedOver,
+        (None, None, Some(_)) => PaperState::Issued,
+        (None, None, None) => PaperState::Unused,
+    };
+    Ok(PaperSummary { serial: decrypt_serial(ctx, &row)?.grouped(), voter, state, reason: row.because, id: row.id })
+}

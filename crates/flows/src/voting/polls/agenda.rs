@@ -1,0 +1,52 @@
+//! Loads and stores a poll's extent and annexes, and the links between a first round and its run-off.
+
+use yepiao_store::voting::poll;
+use yepiao_store::voting::poll_agenda::{self, PollAgenda};
+
+use crate::Result;
+use crate::base::column;
+use crate::voting::polls::{Context, Phase, Poll};
+
+/// The run-off that follows a poll.
+#[derive(Debug)]
+pub struct RunOff {
+    pub id: String,
+    pub is_public: bool,
+}
+
+pub(super) fn load_agenda(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
+    if let Some(agenda) = poll_agenda::find(ctx.conn, &poll.row.id)? {
+        poll.extent = column::from_json("poll_agendas.extent", &agenda.extent)?;
+        poll.annexes = column::from_json("poll_agendas.annexes", &agenda.annexes)?;
+        poll.follows = agenda.follows;
+    }
+    if poll.has_choice() {
+        poll.run_off = find_run_off(ctx, &poll.row.id)?;
+    }
+    Ok(())
+}
+
+/// Finds the run-off that is not cancelled. There is at most one.
+fn find_run_off(ctx: &mut Context<'_>, first_round: &str) -> Result<Option<RunOff>> {
+    for id in poll_agenda::list_run_offs(ctx.conn, first_round)? {
+        if let Some(row) = poll::by_id(ctx.conn, &id)?.filter(|row| row.state != Phase::Cancelled) {
+            return Ok(Some(RunOff { id, is_public: row.public_since.is_some() }));
+        }
+    }
+    Ok(None)
+}
+
+pub(super) fn save_agenda(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    copy_agenda(ctx, poll, &poll.row.id, poll.follows.clone())
+}
+
+/// Gives the poll `target` the extent and the annexes of `source`. `follows` is the first round if `target` is a run-off.
+pub(crate) fn copy_agenda(ctx: &mut Context<'_>, source: &Poll, target: &str, follows: Option<String>) -> Result<()> {
+    let agenda = PollAgenda {
+        poll_id: target.to_owned(),
+        extent: column::to_json("poll_agendas.extent", &source.extent)?,
+        annexes: column::to_json("poll_agendas.annexes", &source.annexes)?,
+        follows,
+    };
+    Ok(poll_agenda::set(ctx.conn, &agenda)?)
+}

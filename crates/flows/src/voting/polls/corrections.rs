@@ -1,0 +1,92 @@
+//! Corrections to individual units made after a poll's roll was published. They take effect immediately: the public list shows
+//! them, the corrected owners can be candidates, and the announcement freezes them with the rest of the roll.
+
+use std::sync::Arc;
+
+use yepiao_assembly::course::Phase;
+use yepiao_election::package::Part;
+use yepiao_election::roll::{Change, Facet};
+use yepiao_store::owners::roll;
+use yepiao_store::voting::published;
+
+use crate::Result;
+use crate::owners::masked_lists::{self, MaskedList};
+use crate::owners::rolls;
+use crate::owners::rolls::version::Version;
+use crate::voting::polls::{Context, Fault, Poll, Refusal, load_public};
+
+/// The published version of a roll and a later version that differs only by corrections.
+pub(super) struct Corrections {
+    published: Version,
+    /// The version with all corrections.
+    pub(super) corrected: Version,
+}
+
+impl Corrections {
+    /// Finds the corrections to a poll's roll. `None` if there is no roll or no correction.
+    pub(super) fn find(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Self>> {
+        let (community, Some(id)) = (&poll.row.community_id, &poll.row.roll_version_id) else { return Ok(None) };
+        let current = roll::by_id(ctx.conn, community, id)?.ok_or(Fault::Impossible("a poll of a roll that is gone"))?;
+        if poll.phase() < Phase::Announced {
+            let Some(latest) = rolls::latest(ctx, community)?.filter(|latest| latest.number > current.number) else {
+                return Ok(None);
+            };
+            let newer_versions =
+                roll::page(ctx.conn, community, latest.number.saturating_add(1), latest.number.saturating_sub(current.number))?;
+            // A version imported from a new file is not a correction and must be published separately.
+            let last = newer_versions.into_iter().rev().take_while(Version::is_amendment).last();
+            return Ok(last.map(|corrected| Self { published: current, corrected }));
+        }
+        // After the announcement, the poll refers to the corrected version instead of the published one.
+        let Some((since, _)) = published::roll_publication_period(ctx.conn, &poll.row.id)? else { return Ok(None) };
+        let is_correction = |version: &Version| version.is_amendment() && version.made_at >= since;
+        if !is_correction(&current) {
+            return Ok(None);
+        }
+        let older_versions = roll::page(ctx.conn, community, current.number, current.number)?;
+        Ok(older_versions
+            .into_iter()
+            .find(|version| !is_correction(version))
+            .map(|published| Self { published, corrected: current }))
+    }
+
+    /// The corrected list, with its differences from the published one.
+    pub(super) fn list(&self, ctx: &mut Context<'_>, extent: &[Part]) -> Result<Arc<MaskedList>> {
+        let Self { published, corrected } = self;
+        masked_lists::get_corrected_list(ctx, &format!("{}..{} {extent:?}", published.id, corrected.id), |ctx| {
+            let old = rolls::load_part(ctx, &published.community_id, &published.id, extent)?;
+            let new = rolls::load_part(ctx, &corrected.community_id, &corrected.id, extent)?;
+            Ok((new.masked(), new.changes_since(&old).into_iter().filter_map(public_part).collect()))
+        })
+    }
+}
+
+/// Removes the parts of a change that are not public, such as a new guardian. `None` if nothing remains.
+fn public_part(mut change: Change) -> Option<Change> {
+    change.facets.retain(|facet| matches!(facet, Facet::Use | Facet::Area | Facet::Holders | Facet::Developer));
+    (change.before != change.after || !change.facets.is_empty()).then_some(change)
+}
+
+/// The id of the poll's current roll version, including any corrections.
+pub(crate) fn current_version_id(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<String>> {
+    Ok(Corrections::find(ctx, poll)?.map(|corrections| corrections.corrected.id).or_else(|| poll.row.roll_version_id.clone()))
+}
+
+/// Whether the roll has public corrections. They stay public until the voting ends, because many corrections are made after the
+/// roll's publication period has ended.
+pub fn has_public_corrections(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    if poll.phase() > Phase::Open {
+        return Ok(false);
+    }
+    let Some(corrections) = Corrections::find(ctx, poll)? else { return Ok(false) };
+    Ok(poll.extent.is_empty() || !corrections.list(ctx, &poll.extent)?.corrections().is_empty())
+}
+
+/// Returns the corrected list of a public poll, or `None` if there are no corrections. Fails after the voting has ended.
+pub fn load_public_corrections(ctx: &mut Context<'_>, id: &str) -> Result<Option<Arc<MaskedList>>> {
+    let (poll, _) = load_public(ctx, id)?;
+    if poll.phase() > Phase::Open {
+        return Err(Refusal::RollTakenDown.into());
+    }
+    Corrections::find(ctx, &poll)?.map(|corrections| corrections.list(ctx, &poll.extent)).transpose()
+}

@@ -1,0 +1,536 @@
+//! Polls (表决), from the first draft until the result is filed.
+//!
+//! Every state change goes through [`apply`]. Only [`Course`] decides which step is allowed, based on data loaded here in the
+//! same transaction. A flow that supplies its own data (candidates, a result) first locks the poll with [`lock`], so that nobody
+//! else can change it or submit an objection, and then passes the [`Action`].
+//!
+//! [`load_public`] returns what visitors may see. A poll is public once its roll has been published, even if it is later moved
+//! back to draft or cancelled.
+//!
+//! Opening, casting and counting depend on this module. Code that needs their results, such as the timeline, lives elsewhere.
+
+mod agenda;
+mod announce;
+mod begin;
+mod cleanup;
+mod contact;
+mod corrections;
+mod deadlines;
+mod decisions;
+mod extent;
+mod gaps;
+mod holidays;
+mod offers;
+mod open;
+mod origin;
+mod petition;
+mod plan;
+mod reasons;
+mod result;
+mod roll;
+mod rules;
+mod staff;
+mod steps;
+mod strikes;
+mod term_guards;
+mod titles;
+
+pub(crate) use agenda::copy_agenda;
+pub(crate) use announce::prepare_announcement;
+pub use announce::{Meeting, announce, load_announced_package};
+pub use begin::{NewItem, PollContent, create, update};
+pub(crate) use begin::{add_title_suffix, copy_poll_row};
+pub(crate) use contact::copy_contact;
+pub use contact::{Contact, MAX_LINE_LEN, set_contact, validate_box_places};
+pub(crate) use corrections::current_version_id;
+pub use corrections::{has_public_corrections, load_public_corrections};
+pub use deadlines::{check_candidates_public, hides_candidate_details, retention_deadlines};
+pub(crate) use decisions::{ItemDecision, load_decisions, read_decisions};
+pub use extent::check_in_extent;
+pub(crate) use extent::{count_few_voters, find_effective_version, has_empty_part, load_voter_list};
+pub(crate) use gaps::{GAP_START, check_no_gaps};
+pub(crate) use holidays::add_missing_holidays;
+pub use holidays::{MissingHolidays, find_missing_holidays};
+pub use open::notice_posted_since;
+pub(crate) use open::waive_notice_period;
+pub(crate) use origin::{find_in_lineage, record_origin};
+pub(crate) use petition::link_petition;
+pub use plan::{CalendarPlan, Milestone, find_nomination_end, list_milestones, plan_calendar};
+pub(crate) use plan::{
+    local_day, plan_first_assembly, propose_nomination_dates, propose_voting_year, read_history, read_prospect,
+};
+pub use reasons::{WaiverReasons, explanation, refused_period};
+pub(crate) use reasons::{explain_latest_end, explained_error};
+pub(crate) use result::{build_publish_action, finalize_by_timer, load_finalize_action, postpone_finalization};
+pub use result::{make_final, objection_deadline, publish_result, record_filing};
+pub(crate) use roll::{check_publishable, load_original_roll};
+pub use roll::{load_public_roll, publish_roll};
+pub use rules::choose_variants;
+pub use staff::{appoint, dismiss, list_staff};
+pub(crate) use staff::{check_no_conflict, dismiss_from_all_polls};
+pub(crate) use steps::count_unanswered;
+pub use steps::{cancel, count_open_objections, go_back, list_steps, open_nomination, publish_candidates};
+pub(crate) use strikes::{NewRemoval, log_pending_removals, mark_removed_candidates, remove_candidate};
+pub use strikes::{RemovedCandidate, remove_candidate_by_chair};
+pub(crate) use titles::find_free_title;
+use yepiao_assembly::course::{
+    Act, Action, Actor, Course, LegalPeriod, NoticeRecord, NoticeRecords, PeriodDates, PeriodEvidence, Phase,
+};
+use yepiao_assembly::role::Role as Office;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::log::leaf::Entry as LogEntry;
+use yepiao_election::package::{Agenda, AgendaItem, Annex, Candidate, CommitteeItem, Part, Warning, agenda_warnings};
+use yepiao_election::rules::RuleSet;
+use yepiao_store::Millis;
+use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::voting::poll::{self, Poll as Row};
+use yepiao_store::voting::poll_origin::{self, Origin};
+use yepiao_store::voting::poll_step::{self, Step, StepAction};
+use yepiao_store::voting::{published, revote as revotes, timer};
+
+use crate::accounts::audit::{self, Action as Entry};
+use crate::accounts::{estate_rules, estate_search, rehearsal};
+use crate::base::{column, expiry};
+use crate::voting::log;
+use crate::voting::notices::CurrentNotice;
+use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result};
+
+/// A poll with its parsed columns. Of what other tables store, only the agenda and the decisions are loaded when polls are listed.
+#[derive(Debug)]
+pub struct Poll {
+    pub row: Row,
+    /// The poll's state machine.
+    pub course: Course,
+    pub rules: RuleSet,
+    /// For a re-vote: the id of the poll that ended in a tie.
+    pub revote_of: Option<String>,
+    /// The questions. The committee election includes the published candidates and the voting method from the rule set.
+    pub items: Vec<AgendaItem>,
+    /// The buildings and stairs that decide alone. Empty if the whole estate decides.
+    pub extent: Vec<Part>,
+    /// The annexes of the whole poll. Items and offers have their own.
+    pub annexes: Vec<Annex>,
+    /// For a run-off: the id of the first round.
+    pub follows: Option<String>,
+    /// The run-off that follows this poll.
+    pub run_off: Option<agenda::RunOff>,
+    /// The contact details that are shown to owners, if they have been set.
+    pub contact: Option<Contact>,
+    /// Candidates removed from the ballot after the announcement.
+    pub removed_candidates: Vec<RemovedCandidate>,
+    /// The notice for the poll's current publication. It is not loaded when polls are listed.
+    pub notice: Option<CurrentNotice>,
+    /// The convener, and the poll that this one began from. They are not loaded when polls are listed.
+    pub origin: Origin,
+    /// One for each question. Empty until the poll is counted.
+    decisions: Vec<ItemDecision>,
+}
+
+impl Poll {
+    /// Builds a poll from its row alone, without what other tables store.
+    pub fn from_row(mut row: Row) -> Result<Self> {
+        let course: Course = column::from_json("polls.course", &row.course)?;
+        let mut rules = estate_rules::parse_rules(&row.rules)?;
+        // A draft uses the latest version of its rule set. The rules become final when the roll is published.
+        if course.phase() == Phase::Draft
+            && let Some(text) = yepiao_election::rules::update_rules(&row.rules, &rules.rules().id)
+        {
+            rules = estate_rules::parse_rules(&text)?;
+            row.rules = text;
+        }
+        gaps::remove_stored_hints(&mut row, course.phase())?;
+        let items: Vec<AgendaItem> = column::from_json("polls.items", &row.items)?;
+        let candidates: Option<Vec<Candidate>> =
+            row.candidates.as_deref().map(|text| column::from_json("polls.candidates", text)).transpose()?;
+        let mut poll = Self {
+            extent: Vec::new(),
+            annexes: Vec::new(),
+            follows: None,
+            row,
+            course,
+            rules,
+            revote_of: None,
+            run_off: None,
+            items,
+            contact: None,
+            notice: None,
+            origin: Origin::default(),
+            removed_candidates: Vec::new(),
+            decisions: Vec::new(),
+        };
+        poll.set_voting_method();
+        poll.set_candidates(candidates)?;
+        Ok(poll)
+    }
+
+    /// Builds a poll from its row, loading related data from other tables.
+    pub fn read(ctx: &mut Context<'_>, row: Row) -> Result<Self> {
+        let (revote_of, contact) = (revotes::tied_poll(ctx.conn, &row.id)?, contact::find(ctx, &row.id)?);
+        let struck = strikes::list_removed_candidates(ctx, &row.id)?;
+        let mut poll = Self { revote_of, contact, removed_candidates: struck, ..Self::from_row(row)? };
+        poll.origin = poll_origin::get(ctx.conn, &poll.row.id)?;
+        agenda::load_agenda(ctx, &mut poll)?;
+        reasons::reload_notice(ctx, &mut poll)?;
+        load_decisions(ctx, std::slice::from_mut(&mut poll))?;
+        Ok(poll)
+    }
+
+    /// Builds polls with only as much from other tables as a list needs to name them and to say where they stand.
+    fn read_for_list(ctx: &mut Context<'_>, rows: Vec<Row>) -> Result<Vec<Self>> {
+        let mut polls = rows.into_iter().map(Self::from_row).collect::<Result<Vec<_>>>()?;
+        for poll in &mut polls {
+            agenda::load_agenda(ctx, poll)?;
+        }
+        load_decisions(ctx, &mut polls)?;
+        Ok(polls)
+    }
+
+    /// The posting status of the notice for the current period.
+    pub fn notices(&self) -> NoticeRecords {
+        self.notice.as_ref().map(CurrentNotice::to_notice_records).unwrap_or_default()
+    }
+
+    /// Whether `period` is the current legal period and its notice is not yet posted in all places.
+    pub fn lacks_photos(&self, period: LegalPeriod) -> bool {
+        self.notice.as_ref().is_some_and(|notice| notice.lacks_photos(period))
+    }
+
+    /// The end of a legal period that has begun. `None` if it cannot be computed, or its notice is not posted everywhere yet.
+    pub(crate) fn period_end(&self, period: LegalPeriod) -> Option<Millis> {
+        if self.notices().get(&period) == Some(&NoticeRecord::Incomplete) {
+            return None;
+        }
+        let dates = self.timetable().into_iter().find(|dates| dates.period == period)?;
+        dates.ends.ok().map(|(_, end)| end)
+    }
+
+    /// Returns the dates of every legal period that has begun.
+    pub fn timetable(&self) -> Vec<PeriodDates> {
+        self.course.timetable_with(&self.notices(), &self.rules)
+    }
+
+    pub const fn phase(&self) -> Phase {
+        self.course.phase()
+    }
+
+    /// Whether the poll is final, filed or cancelled.
+    pub const fn has_ended(&self) -> bool {
+        matches!(self.phase(), Phase::Final | Phase::Filed | Phase::Cancelled)
+    }
+
+    /// Removes all details except the names from the published candidates. Does not save the poll.
+    pub fn strip_candidate_details(&mut self) -> Result<()> {
+        let strip_details = |candidate: &Candidate| Candidate {
+            name: candidate.name.clone(),
+            building: String::new(),
+            age_band: String::new(),
+            political_status: None,
+            occupation: None,
+            resume: String::new(),
+            plans: String::new(),
+            photo: None,
+        };
+        let published = self.election().filter(|_| self.row.candidates.is_some());
+        self.set_candidates(published.map(|election| election.candidates.iter().map(strip_details).collect()))
+    }
+
+    /// The committee election among the questions. A poll has at most one.
+    pub fn election(&self) -> Option<&CommitteeItem> {
+        self.items.iter().find_map(|item| match item {
+            AgendaItem::Committee(item) => Some(item),
+            AgendaItem::Matter(_) | AgendaItem::Choice(_) => None,
+        })
+    }
+
+    /// Whether a question asks for one of several offers.
+    pub(crate) fn has_choice(&self) -> bool {
+        self.items.iter().any(|item| matches!(item, AgendaItem::Choice(_)))
+    }
+
+    /// Warnings to review before printing. Warnings about candidates appear only after the candidates are published.
+    pub fn warnings(&self) -> Vec<Warning> {
+        if self.row.candidates.is_none() {
+            return Vec::new();
+        }
+        agenda_warnings(&self.items)
+    }
+
+    /// Sets the voting method of the committee election from the rule set.
+    fn set_voting_method(&mut self) {
+        for item in &mut self.items {
+            if let AgendaItem::Committee(item) = item {
+                item.vote = self.rules.rules().candidate_vote.value.into();
+            }
+        }
+    }
+
+    /// Sets or removes the published candidates.
+    fn set_candidates(&mut self, candidates: Option<Vec<Candidate>>) -> Result<()> {
+        self.row.candidates = candidates.as_ref().map(|list| column::to_json("polls.candidates", list)).transpose()?;
+        let candidates = candidates.unwrap_or_default();
+        for item in &mut self.items {
+            if let AgendaItem::Committee(item) = item {
+                item.candidates.clone_from(&candidates);
+            }
+        }
+        Ok(())
+    }
+
+    /// Builds the package as it would be announced now. If no roll is published yet, it uses the digest of an empty text instead.
+    fn draft_package(&self, community: &Community) -> Agenda {
+        let mut package = Agenda {
+            version: 1,
+            community: community.name.clone(),
+            title: self.row.title.clone(),
+            text: self.row.text.clone(),
+            items: self.items.clone(),
+            rules: self.rules.digest(),
+            roll: self.course.roll().map_or_else(|| Digest::of(b""), |roll| roll.digest),
+            extent: self.extent.clone(),
+            annexes: self.annexes.clone(),
+            follows: self.follows.clone(),
+        };
+        // Released verifiers read only version 1, so it is used whenever it can say everything.
+        package.version = package.least_version();
+        package
+    }
+}
+
+/// Loads a poll of the caller's community. Refused if the operation needs personal data that were erased, and for
+/// anything but seeing it if the poll asks the caller's recall. A candidate cannot run it.
+pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Poll> {
+    let row = poll::by_id(ctx.conn, id)?.filter(|row| row.community_id == access.community());
+    let poll = Poll::read(ctx, row.ok_or(Error::NotFound)?)?;
+    if poll.has_ended() && !access.right().applies_after_erasure() {
+        expiry::check_not_erased(ctx, id)?;
+    }
+    term_guards::check_impartial(ctx, access, &poll)?;
+    Ok(poll)
+}
+
+/// Like [`load`], but locks the poll, so nobody else can change it or submit an objection until the transaction ends.
+pub fn lock(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Poll> {
+    poll::lock(ctx.conn, id)?;
+    retry_refused_steps(ctx, id)?;
+    load(ctx, access, id)
+}
+
+/// Has the scheduler try again what it was refused. Whatever staff do to a poll may have removed the reason.
+pub(crate) fn retry_refused_steps(ctx: &mut Context<'_>, id: &str) -> Result<()> {
+    Ok(timer::retry_refused(ctx.conn, id, ctx.now)?)
+}
+
+/// Loads a poll without an access check, for background jobs.
+pub fn load_as_system(ctx: &mut Context<'_>, id: &str) -> Result<Poll> {
+    let row = poll::by_id(ctx.conn, id)?.ok_or(Error::NotFound)?;
+    Poll::read(ctx, row)
+}
+
+/// Like [`load_as_system`], but locks the poll.
+pub(crate) fn lock_as_system(ctx: &mut Context<'_>, id: &str) -> Result<Poll> {
+    poll::lock(ctx.conn, id)?;
+    load_as_system(ctx, id)
+}
+
+/// Like [`lock`], but fails if somebody else has changed the poll since `version`.
+pub fn lock_at_version(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, version: i64) -> Result<Poll> {
+    let poll = lock(ctx, access, id)?;
+    if poll.row.version == version { Ok(poll) } else { Err(Refusal::Stale.into()) }
+}
+
+/// Loads a public poll with its community. Fails with [`Error::NotFound`] if the poll is not public.
+pub fn load_public(ctx: &mut Context<'_>, id: &str) -> Result<(Poll, Community)> {
+    let row = poll::by_id(ctx.conn, id)?.filter(|row| row.public_since.is_some()).ok_or(Error::NotFound)?;
+    let community = community::by_id(ctx.conn, &row.community_id)?.ok_or(Fault::Impossible("a poll of no community"))?;
+    Ok((Poll::read(ctx, row)?, community))
+}
+
+/// Returns only the community's name and the title of a public poll. `None` if there is no such public poll.
+pub fn find_public_titles(ctx: &mut Context<'_>, id: &str) -> Result<Option<(String, String)>> {
+    let Some(row) = poll::by_id(ctx.conn, id)?.filter(|row| row.public_since.is_some()) else { return Ok(None) };
+    Ok(community::by_id(ctx.conn, &row.community_id)?.map(|community| (community.name, row.title)))
+}
+
+/// Builds the package from the poll's current data. After the announcement that data is frozen, so this is the announced package.
+pub fn package(ctx: &mut Context<'_>, poll: &Poll) -> Result<Agenda> {
+    let community = community::by_id(ctx.conn, &poll.row.community_id)?;
+    Ok(poll.draft_package(&community.ok_or(Fault::Impossible("a poll of no community"))?))
+}
+
+/// Returns a page of a community's polls, oldest first. `after` is the cursor: a time and an id.
+pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, after: (Millis, &str), limit: i64) -> Result<Vec<Poll>> {
+    let rows = poll::page(ctx.conn, access.community(), false, after, limit)?;
+    Poll::read_for_list(ctx, rows)
+}
+
+/// Returns a page of a community's public polls. Fails with [`Error::NotFound`] if the community does not exist.
+pub fn public_page(ctx: &mut Context<'_>, community: &str, after: (Millis, &str), limit: i64) -> Result<Vec<Poll>> {
+    community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
+    let rows = poll::page(ctx.conn, community, true, after, limit)?;
+    let mut polls = Poll::read_for_list(ctx, rows)?;
+    // Its notice decides whether a poll begins at its time.
+    for poll in polls.iter_mut().filter(|poll| poll.phase() == Phase::Announced) {
+        reasons::reload_notice(ctx, poll)?;
+    }
+    Ok(polls)
+}
+
+/// Returns a page of the public polls of all communities, newest first. The cursor consists of a time and an id.
+pub fn list_all_public_polls(
+    ctx: &mut Context<'_>,
+    words: Option<&str>,
+    cursor: (Millis, &str),
+    limit: i64,
+) -> Result<Vec<poll::PublicPoll>> {
+    let pattern = estate_search::build_public_filter(ctx, words)?.search;
+    Ok(poll::public_page(ctx.conn, pattern.as_ref(), cursor, limit)?)
+}
+
+/// The end of the voting as printed on a slip, in local time: `3月27日24:00`. `None` before the announcement.
+pub fn format_voting_end(poll: &Poll) -> Option<String> {
+    let (day, minutes) = poll.rules.rules().calendar.value.end_at(poll.course.ends()?).ok()?;
+    Some(format!("{}月{}日{:02}:{:02}", day.month(), day.day(), minutes.div_euclid(60), minutes.rem_euclid(60)))
+}
+
+/// Serializes the state machine for the database.
+fn serialize_course(course: &Course) -> Result<String> {
+    Ok(column::to_jcs("polls.course", course)?)
+}
+
+/// Stores a changed poll, unless somebody else changed it since it was read.
+fn save(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
+    if !poll::update(ctx.conn, &poll.row)? {
+        return Err(Refusal::Stale.into());
+    }
+    poll.row.version = poll.row.version.saturating_add(1);
+    Ok(())
+}
+
+/// Moves the poll to another state, or refuses with [`Refusal::Course`]. Updates publications, the public list of steps and the
+/// audit log.
+pub(crate) fn apply(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    action: Action,
+    mut reasons: WaiverReasons,
+) -> Result<()> {
+    let actor = access.actor();
+    // Only the chair can override a period.
+    if actor == Actor::Person(Office::Chair) && rehearsal::is_rehearsal(ctx, access.community())? {
+        reasons.fill_rehearsal_defaults();
+    }
+    if matches!(action, Action::PublishRoll { .. } | Action::Announce { .. }) {
+        term_guards::check_convener(ctx, access, poll)?;
+        origin::record_mark(ctx, access, poll)?;
+    }
+    let act = Act { by: actor, at: ctx.now, action, override_reason: reasons.general.clone() };
+    let evidence = PeriodEvidence { notices: poll.notices(), reasons: reasons.by_period.clone() };
+    match poll.course.apply_with(&act, &evidence, &poll.rules) {
+        Ok(next) => {
+            // Publishing a result waives no period. Its reason explains why unanswered objections did not stop it.
+            let publish_reason = reasons.general.filter(|_| matches!(act.action, Action::PublishResult { .. }));
+            let mut reason = override_reason(&poll.course, &next).or(publish_reason);
+            if matches!(act.action, Action::Announce { .. })
+                && let Some(despite_renewal) = term_guards::check_renewal_pause(ctx, poll, reasons.renewal.as_deref())?
+            {
+                reason = Some(reason.into_iter().chain([despite_renewal]).collect::<Vec<_>>().join("\n"));
+            }
+            transition(ctx, Some(&access.caller().account), poll, (act.action, reason), next)
+        }
+        Err(refusal) => Err(reasons::step_error(poll, &act, &reasons, refusal)),
+    }
+}
+
+/// Applies a scheduled state change to the poll. The actor is the system, not a user.
+pub(crate) fn apply_as_system(ctx: &mut Context<'_>, poll: &mut Poll, action: Action) -> Result<()> {
+    let act = Act { by: Actor::Schedule, at: ctx.now, action, override_reason: None };
+    let evidence = PeriodEvidence { notices: poll.notices(), ..PeriodEvidence::default() };
+    let next = poll.course.apply_with(&act, &evidence, &poll.rules).map_err(Refusal::Course)?;
+    transition(ctx, None, poll, (act.action, None), next)
+}
+
+/// The reasons for the periods that this step waived. If there are several, each is labelled with the period's name.
+fn override_reason(previous: &Course, next: &Course) -> Option<String> {
+    match next.overrides().get(previous.overrides().len()..)? {
+        [] => None,
+        [single] => Some(single.reason.clone()),
+        several => Some(
+            several.iter().map(|entry| format!("{}：{}", entry.period.names()[0], entry.reason)).collect::<Vec<_>>().join("\n"),
+        ),
+    }
+}
+
+fn transition(
+    ctx: &mut Context<'_>,
+    account: Option<&str>,
+    poll: &mut Poll,
+    (action, override_reason): (Action, Option<String>),
+    next: Course,
+) -> Result<()> {
+    poll.course = next;
+    match action {
+        Action::PublishRoll { .. } => poll.row.public_since = poll.row.public_since.or(Some(ctx.now)),
+        Action::GoBack { to, .. } => update_after_revert(ctx, poll, to)?,
+        Action::Cancel { .. } => {
+            published::unpublish_roll(ctx.conn, &poll.row.id)?;
+            timer::delete_pending_timers(ctx.conn, &poll.row.id)?;
+            cleanup::delete_voting_secrets(ctx, &poll.row.id)?;
+        }
+        Action::MakeFinal { .. } => cleanup::delete_voting_secrets(ctx, &poll.row.id)?,
+        _ => {}
+    }
+    // Once the poll has opened, every state change is recorded in its log.
+    if poll.course.opening().is_some()
+        && let Some(state) = poll.phase().logged()
+    {
+        let reason = action.reason().map(str::to_owned);
+        log::append(ctx, &poll.row.id, LogEntry::State { state, reason })?;
+    }
+    record_step(ctx, account, poll, StepAction::from(&action), action.reason().map(str::to_owned), override_reason)
+}
+
+/// Saves the poll, and records the step in the poll's public list of steps and in the audit log.
+fn record_step(
+    ctx: &mut Context<'_>,
+    account: Option<&str>,
+    poll: &mut Poll,
+    action: StepAction,
+    reason: Option<String>,
+    override_reason: Option<String>,
+) -> Result<()> {
+    let (phase, round) = (poll.phase(), i64::from(poll.course.version()));
+    let step = Step {
+        poll_id: poll.row.id.clone(),
+        seq: poll.row.next_step,
+        at: ctx.now,
+        account_id: account.map(str::to_owned),
+        action,
+        state: phase,
+        round,
+        reason,
+        override_reason,
+    };
+    poll.row.next_step = poll.row.next_step.saturating_add(1);
+    poll.row.state = phase;
+    poll.row.course = serialize_course(&poll.course)?;
+    save(ctx, poll)?;
+    poll_step::add(ctx.conn, &step)?;
+    reasons::reload_notice(ctx, poll)?;
+    let details = [("action", action.as_str().into()), ("state", phase.word().into()), ("round", round.into())];
+    audit::record(ctx, &poll.row.community_id, account, Entry::PollMoved, &poll.row.id, &details)
+}
+
+/// Updates what is published after the poll was moved back to an earlier state.
+fn update_after_revert(ctx: &mut Context<'_>, poll: &mut Poll, to: Phase) -> Result<()> {
+    poll.set_candidates(None)?;
+    match to {
+        Phase::Draft => {
+            (poll.row.roll_version_id, poll.row.masked_digest) = (None, None);
+            Ok(published::unpublish_roll(ctx.conn, &poll.row.id)?)
+        }
+        // The roll is published again for its whole period.
+        Phase::RollPublished => roll::republish_roll(ctx, poll),
+        _ => Ok(()),
+    }
+}

@@ -1,0 +1,99 @@
+//! Publishes the result (公示), makes it final (生效) and records its filing (备案).
+
+use yepiao_assembly::course::{Act, Actor, CourseRefusal, LegalPeriod, Objections, Phase};
+use yepiao_crypto::hash::Digest;
+use yepiao_store::TextEnum;
+use yepiao_store::voting::objection::ObjectionTopic;
+use yepiao_store::voting::timer::TimerAction;
+use yepiao_store::voting::{count, timer};
+
+use crate::Result;
+use crate::accounts::rehearsal;
+use crate::base::fields;
+use crate::voting::filing;
+use crate::voting::polls::{
+    Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply, apply_as_system, save, serialize_course, steps,
+};
+
+/// Maximum length of a reason, in characters.
+const MAX_REASON_LEN: usize = 1_000;
+
+/// 结果公示: publishes the result and sets the timer that makes it final. Objections are possible until the result is final.
+///
+/// Unanswered objections block the publication, because they could affect the result (for example, somebody says that they never
+/// voted). The chair may still publish by giving a public reason.
+pub fn publish_result(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, reason: Option<&str>) -> Result<()> {
+    let action = build_publish_action(ctx, poll)?;
+    let Objections { unanswered } = steps::count_unanswered(ctx, poll, ObjectionTopic::ALL)?;
+    let mut reasons = WaiverReasons::default();
+    if unanswered > 0 && poll.phase() == Phase::Counted && !rehearsal::is_rehearsal(ctx, access.community())? {
+        let reason = reason.ok_or(Refusal::Course(CourseRefusal::ObjectionsUnanswered(unanswered)))?;
+        reasons.general = Some(fields::text("reason", reason, MAX_REASON_LEN)?);
+    }
+    apply(ctx, access, poll, action, reasons)?;
+    let act = Act { by: Actor::Schedule, at: ctx.now, action: finalize_action(Objections::default()), override_reason: None };
+    // If the year's holidays are unknown, the date cannot be computed and the chair has to make the result final.
+    match poll.course.outlook_with(&act, &poll.notices(), &poll.rules).earliest {
+        Some(act) => Ok(timer::set(ctx.conn, &poll.row.id, TimerAction::Final, act.at)?),
+        None => Ok(()),
+    }
+}
+
+/// Builds the action that publishes the result, including the data that it needs.
+pub(crate) fn build_publish_action(ctx: &mut Context<'_>, poll: &Poll) -> Result<Action> {
+    let outcome = count::outcome(ctx.conn, &poll.row.id)?.ok_or(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())))?;
+    Ok(Action::PublishResult { certificate: Digest::of(outcome.certificate.as_bytes()) })
+}
+
+const fn finalize_action(objections: Objections) -> Action {
+    Action::MakeFinal { objections }
+}
+
+/// Builds the action that ends the objection period. It requires all objections to be answered, whatever their topic.
+pub(crate) fn load_finalize_action(ctx: &mut Context<'_>, poll: &Poll) -> Result<Action> {
+    Ok(finalize_action(steps::count_unanswered(ctx, poll, ObjectionTopic::ALL)?))
+}
+
+/// Lets the chair finalize the result (生效) by hand. The chair does this if the date is unknown, or earlier with a reason.
+pub fn make_final(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, reasons: WaiverReasons) -> Result<()> {
+    let action = load_finalize_action(ctx, poll)?;
+    apply(ctx, access, poll, action, reasons)?;
+    Ok(timer::delete_pending_timers(ctx.conn, &poll.row.id)?)
+}
+
+/// Makes the result final (生效) when its timer fires.
+pub(crate) fn finalize_by_timer(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
+    let action = load_finalize_action(ctx, poll)?;
+    apply_as_system(ctx, poll, action)
+}
+
+/// 备案: records that the result was filed with the authority.
+pub fn record_filing(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll) -> Result<()> {
+    apply(ctx, access, poll, Action::File, WaiverReasons::default())?;
+    if poll.course.late().iter().any(|late| late.period == LegalPeriod::Filing)
+        && let Some((handed_in, _)) = filing::find_progress(ctx, poll)?
+    {
+        poll.course.date_filing(handed_in);
+        poll.row.course = serialize_course(&poll.course)?;
+        save(ctx, poll)?;
+    }
+    Ok(())
+}
+
+/// The deadline for objections to the published result. The result then becomes final automatically if all objections are
+/// answered. `None` if the date cannot be computed or the chair waived the period.
+pub fn objection_deadline(poll: &Poll) -> Option<i64> {
+    let is_waived = poll.course.overrides().iter().any(|waiver| waiver.period == LegalPeriod::ResultComment);
+    if is_waived { None } else { poll.period_end(LegalPeriod::ResultComment) }
+}
+
+/// Reschedules the timer that finalizes a published result. It is called after a posting of the result notice is confirmed,
+/// because the objection period begins only when the notice is posted in all places.
+pub(crate) fn postpone_finalization(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    if poll.phase() == Phase::Published
+        && let Some(end) = objection_deadline(poll)
+    {
+        timer::postpone(ctx.conn, &poll.row.id, TimerAction::Final, end)?;
+    }
+    Ok(())
+}

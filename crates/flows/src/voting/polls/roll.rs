@@ -1,0 +1,208 @@
+//! 名册公示: publishes a poll's masked roll. The roll is public only during the legal period.
+
+use std::sync::Arc;
+
+use yepiao_assembly::course::{LegalPeriod, Phase};
+use yepiao_election::parameters::Question;
+use yepiao_election::record;
+use yepiao_election::roll::{Change, MaskedRoll};
+use yepiao_election::rules::{Revote, RuleSet};
+use yepiao_store::accounts::community::Community;
+use yepiao_store::voting::published::{self, PublishedRoll};
+
+use crate::accounts::audit::{self, Action as Entry};
+use crate::base::column;
+use crate::owners::masked_lists::{self, MaskedList};
+use crate::owners::rolls::{self, StoredRoll, overlaps};
+use crate::voting::polls::corrections::Corrections;
+use crate::voting::polls::extent::check_parts_on_roll;
+use crate::voting::polls::holidays::add_missing_holidays;
+use crate::voting::polls::{Action, CommunityAccess, Context, Error, Fault, Poll, Refusal, WaiverReasons, apply, load_public};
+use crate::{Explanation, Faults, FieldFault, InvalidField, Result, ResultExt as _};
+
+/// Publishes a version of the community's roll. Replaces a version published before.
+pub fn publish_roll(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, version: &str) -> Result<()> {
+    let stored = match rolls::open_part(ctx, access.community(), version, &poll.extent) {
+        Err(Error::NotFound) => return Err(Refusal::Field { field: "roll_version", reason: FieldFault::Unknown }.into()),
+        stored => stored?,
+    };
+    check_publishable(ctx, access, poll, &stored)?;
+    add_new_holidays(ctx, access, poll)?;
+    poll.row.roll_version_id = Some(stored.version.id.clone());
+    poll.row.masked_digest = Some(stored.masked_digest.to_string());
+    // `waiting_rows` is 0, because an import becomes a version only after all of its rows have been decided.
+    apply(ctx, access, poll, Action::PublishRoll { roll: stored.digest, waiting_rows: 0 }, WaiverReasons::default())?;
+    publish_masked_roll(ctx, poll, &stored)
+}
+
+/// Adds the holidays that were announced after the draft was created. After this step, the rules can no longer change.
+fn add_new_holidays(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll) -> Result<()> {
+    if poll.phase() != Phase::Draft {
+        return Ok(());
+    }
+    let text = add_missing_holidays(ctx, &poll.row.rules)?;
+    if text == poll.row.rules {
+        return Ok(());
+    }
+    poll.rules = RuleSet::parse(text.as_bytes()).map_err(Faults).or_fault("rules that take no holidays")?;
+    poll.row.rules = text;
+    let details = [("rules", poll.rules.digest().to_string().into()), ("chosen", vec!["calendar"].into())];
+    audit::record_in_community(ctx, access, Entry::RulesChosen, &poll.row.id, &details)
+}
+
+/// Checks that a version can be published for a poll. It must use the poll's counting rule, all overlaps between voters must be
+/// decided, and the poll's record must be able to hold this many voters. The poll becomes public with it, so its texts must be
+/// complete.
+pub(crate) fn check_publishable(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, stored: &StoredRoll) -> Result<()> {
+    super::check_no_gaps(poll)?;
+    if stored.version.parking_as_area != poll.rules.rules().parking_as_area.value {
+        return Err(Refusal::RollCountsOtherwise.into());
+    }
+    check_parts_on_roll(poll, &stored.roll)?;
+    if overlaps::list(ctx, access, stored)?.iter().any(|overlap| overlap.decision.is_none()) {
+        return Err(Refusal::OverlapsUndecided.into());
+    }
+    check_record_capacity(&[], stored, poll)
+}
+
+/// Refuses a poll whose record would be too large to write, because the result cannot be proved without a record. If voters are
+/// allowed to vote again, the record must be able to hold two ballots per voter.
+pub(super) fn check_record_capacity(questions: &[Question], stored: &StoredRoll, poll: &Poll) -> Result<()> {
+    let voters = u64::try_from(stored.masked.voters.len()).unwrap_or(u64::MAX);
+    let ballots_per_voter = if poll.rules.rules().revote.value == Revote::No { 1 } else { 2 };
+    record::has_room(questions, voters, voters.saturating_mul(ballots_per_voter)).map_err(|_| Refusal::PollTooLarge.into())
+}
+
+/// Applies the corrections to individual units (such as confirmed claims) that were made after the roll was published, so that
+/// the affected owners can vote. This is called before the roll is frozen.
+///
+/// If a newer roll was imported from another file, this fails and lists the units that differ. That roll must be published first.
+/// To ignore it instead, pass the published version's id as `keep_version`.
+pub(super) fn apply_corrections(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    keep_version: Option<&str>,
+) -> Result<()> {
+    let Some(published) = poll.row.roll_version_id.clone() else { return Ok(()) };
+    let Some(latest) = rolls::lock_latest_version(ctx, access.community())?.filter(|latest| latest.id != published) else {
+        return Ok(());
+    };
+    if keep_version == Some(published.as_str()) {
+        return Ok(());
+    }
+    let old = rolls::open_part(ctx, access.community(), &published, &poll.extent)?;
+    let new = rolls::open_part(ctx, access.community(), &latest.id, &poll.extent)?;
+    let newer_versions = rolls::version::page(ctx, access, i64::MAX, latest.number.saturating_sub(old.version.number))?;
+    let are_all_corrections = newer_versions.iter().all(rolls::version::Version::is_amendment);
+    // A new file that differs only outside the extent does not concern this poll.
+    if !are_all_corrections && !poll.extent.is_empty() && new.roll == old.roll {
+        return Ok(());
+    }
+    if !are_all_corrections || check_publishable(ctx, access, poll, &new).is_err() {
+        return Err(newer_roll_error(&new, &old, &published));
+    }
+    poll.row.roll_version_id = Some(new.version.id.clone());
+    poll.row.masked_digest = Some(new.masked_digest.to_string());
+    poll.course = poll.course.clone().with_corrected_roll(new.digest);
+    Ok(published::correct_roll(ctx.conn, &poll.row.id, &serialize_masked_roll(&new)?)?)
+}
+
+const MAX_LISTED_UNITS: usize = 100;
+
+fn newer_roll_error(new: &StoredRoll, old: &StoredRoll, published: &str) -> Error {
+    let changes = new.roll.changes_since(&old.roll);
+    let count = changes.len();
+    let to_field_error = |change: &Change| {
+        let unit = &change.address;
+        let messages = match (&change.before, &change.after) {
+            (None, _) => [format!("{unit}：公示的名册上没有"), format!("{unit}: not on the published roll")],
+            (_, None) => [format!("{unit}：只在公示的名册上有"), format!("{unit}: on the published roll only")],
+            _ => [format!("{unit}：业主或面积不同"), format!("{unit}: another owner or area")],
+        };
+        InvalidField { pointer: "/keep_roll".into(), code: "unit_differs", messages }
+    };
+    let messages = [
+        format!(
+            "公示以后又收进了另一份名册，有 {count} 套房屋不同。请退回名册公示，公示新的一版；确实要用公示的那一版，请确认（keep_roll: \"{published}\"），这些修改本次不算"
+        ),
+        format!(
+            "Another roll was taken after this one was published; {count} units differ. Go back and publish the new version; or confirm the published one (keep_roll: \"{published}\"), and these changes do not count this time"
+        ),
+    ];
+    let fields = changes.iter().take(MAX_LISTED_UNITS).map(to_field_error).collect();
+    Error::Explained(Refusal::NewerRoll, Box::new(Explanation { messages, latest: None, fields }))
+}
+
+fn serialize_masked_roll(stored: &StoredRoll) -> Result<String> {
+    Ok(column::to_jcs("published_rolls.masked", &stored.masked)?)
+}
+
+/// Publishes the masked roll. It stays public until the legal period ends.
+fn publish_masked_roll(ctx: &mut Context<'_>, poll: &Poll, stored: &StoredRoll) -> Result<()> {
+    let masked = serialize_masked_roll(stored)?;
+    let period = poll.timetable().into_iter().find(|dates| dates.period == LegalPeriod::Roll);
+    let shown_until = period.and_then(|entry| entry.ends.ok()).map(|(_, end)| end);
+    let row = PublishedRoll { poll_id: poll.row.id.clone(), masked, published_at: ctx.now, shown_until };
+    Ok(published::publish_roll(ctx.conn, &row)?)
+}
+
+/// Loads the published version of the roll and verifies its digests.
+pub(super) fn open(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<StoredRoll>> {
+    let Some(version) = &poll.row.roll_version_id else { return Ok(None) };
+    Ok(Some(rolls::open_part(ctx, &poll.row.community_id, version, &poll.extent)?))
+}
+
+/// Publishes the same roll again for its whole period, after the poll was moved back to `roll_published`.
+pub(super) fn republish_roll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    let stored = open(ctx, poll)?.ok_or(Fault::Impossible("a poll that went back to a roll it does not have"))?;
+    publish_masked_roll(ctx, poll, &stored)
+}
+
+pub struct PublicRoll {
+    pub published_at: i64,
+    /// When the list stops being public, if that time can be computed.
+    pub until: Option<i64>,
+    /// SHA-256 of the list, hexadecimal.
+    pub digest: String,
+    pub list: Arc<MaskedList>,
+}
+
+/// Loads a poll's published roll with its corrections. Fails in the same cases as [`load_original_roll`].
+pub fn load_public_roll(ctx: &mut Context<'_>, id: &str) -> Result<(Poll, Community, PublicRoll)> {
+    let (poll, community, mut roll) = load_original_roll(ctx, id)?;
+    if let Some(corrections) = Corrections::find(ctx, &poll)? {
+        roll.list = corrections.list(ctx, &poll.extent)?;
+        roll.digest = if poll.extent.is_empty() {
+            corrections.corrected.masked_digest
+        } else {
+            let masked = MaskedRoll { totals: roll.list.totals(), voters: roll.list.page(None, 0, usize::MAX) };
+            masked.digest().or_corrupt("rolls.masked_digest")?.to_string()
+        };
+    }
+    Ok((poll, community, roll))
+}
+
+/// Loads the roll without corrections. Refused after the publication period. Fails with [`Error::NotFound`] if there is none.
+pub(crate) fn load_original_roll(ctx: &mut Context<'_>, id: &str) -> Result<(Poll, Community, PublicRoll)> {
+    let (poll, community) = load_public(ctx, id)?;
+    let digest = poll.row.masked_digest.clone().ok_or(Error::NotFound)?;
+    let refusal = Refusal::RollTakenDown;
+    let (published_at, shown_until) = published::roll_publication_period(ctx.conn, id)?.ok_or(refusal)?;
+    // The period is extended if the notice is posted late. If its end is unknown (the notice is not posted everywhere, or the
+    // year's holidays are missing), the list stays public as long as the poll is in `roll_published`.
+    let until = if poll.phase() == Phase::RollPublished {
+        poll.period_end(LegalPeriod::Roll)
+    } else {
+        shown_until.max(poll.period_end(LegalPeriod::Roll))
+    };
+    let is_public = until.map_or(poll.phase() == Phase::RollPublished, |until| ctx.now < until);
+    if !is_public {
+        return Err(refusal.into());
+    }
+    let list = masked_lists::get_list(ctx, &digest, |ctx| {
+        let masked = published::roll(ctx.conn, id)?.ok_or(refusal)?;
+        Ok(column::from_json("published_rolls.masked", &masked)?)
+    })?;
+    Ok((poll, community, PublicRoll { published_at, until, digest, list }))
+}

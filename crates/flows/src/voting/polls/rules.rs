@@ -1,0 +1,31 @@
+//! The rules of one poll: the rule set of its region, with variants chosen before the roll is published.
+
+use yepiao_assembly::course::{CourseRefusal, Phase};
+use yepiao_election::package::AgendaFault;
+use yepiao_election::rules::Adjustment;
+
+use crate::Result;
+use crate::accounts::audit::{self, Action as Entry};
+use crate::accounts::communities;
+use crate::accounts::estate_rules::{apply_changes, rules_for_region};
+use crate::voting::polls::{CommunityAccess, Context, Error, Fault, Poll, Refusal, save};
+
+/// Sets the poll's rule variants, replacing any earlier choice. All other rules are reset to the region's defaults.
+pub fn choose_variants(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, changes: &[Adjustment]) -> Result<()> {
+    if poll.phase() != Phase::Draft {
+        return Err(Refusal::Course(CourseRefusal::OtherRules).into());
+    }
+    let base_rules = rules_for_region(ctx, &poll.rules.rules().id)?;
+    (poll.row.rules, poll.rules) = apply_changes(&base_rules, changes)?;
+    poll.set_voting_method();
+    let community = communities::get(ctx, access)?;
+    // The existing questions must also be valid under the new rules.
+    poll.draft_package(&community).check_draft(&poll.rules).map_err(|fault| match fault {
+        AgendaFault::At { problem, .. } => Error::field("/changes", problem.code(), problem.words()),
+        AgendaFault::Json(_) => Fault::Impossible("a package of ours that is no JSON").into(),
+    })?;
+    save(ctx, poll)?;
+    let keys: Vec<&str> = changes.iter().map(|change| change.key.as_str()).collect();
+    let details = [("rules", poll.rules.digest().to_string().into()), ("chosen", keys.into())];
+    audit::record_in_community(ctx, access, Entry::RulesChosen, &poll.row.id, &details)
+}

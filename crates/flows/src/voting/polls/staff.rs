@@ -1,0 +1,97 @@
+//! Tellers (监票人、计票人) and canvassers (三长) of one poll. The chair appoints them from the community's staff, and they must have no
+//! interest in the outcome.
+
+use yepiao_assembly::course::{CourseRefusal, Phase};
+use yepiao_store::TextEnum;
+use yepiao_store::accounts::membership;
+use yepiao_store::voting::poll;
+use yepiao_store::voting::poll_staff::{self, Appointment};
+
+use crate::accounts::audit::{self, Action as Entry};
+use crate::accounts::roles::{Exclusion, Role, check_eligible, handles_votes};
+use crate::voting::nominations;
+use crate::voting::polls::{CommunityAccess, Context, Error, Poll, Refusal, term_guards};
+use crate::{FieldFault, Result};
+
+/// A page of a poll's tellers and canvassers with their names, ordered by account and role.
+pub fn list_staff(ctx: &mut Context<'_>, poll: &Poll, after: (&str, &str), limit: i64) -> Result<Vec<(Appointment, String)>> {
+    Ok(poll_staff::page(ctx.conn, &poll.row.id, after, limit)?)
+}
+
+/// Parses a role to which somebody can be appointed for a poll.
+fn parse_poll_role(role: &str) -> Result<Role> {
+    Role::parse(role).filter(|role| handles_votes(*role)).ok_or(Error::NotFound)
+}
+
+/// Appoints a teller or canvasser for a poll. Has no effect if they are appointed already.
+pub fn appoint(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, account: &str, role: &str) -> Result<()> {
+    let role = parse_poll_role(role)?;
+    check_not_counted(poll)?;
+    let memberships = membership::list_in_community(ctx.conn, access.community(), account)?;
+    if memberships.is_empty() {
+        return Err(Error::NotFound);
+    }
+    if !memberships.iter().any(|membership| membership.role == role) {
+        return Err(Refusal::Field { field: "role", reason: FieldFault::Unknown }.into());
+    }
+    // The caller has locked the poll, so a concurrent nomination is stored entirely before or entirely after this check.
+    check_no_conflict(ctx, poll, account)?;
+    let appointment = Appointment {
+        poll_id: poll.row.id.clone(),
+        account_id: account.to_owned(),
+        role,
+        named_by: access.caller().account.clone(),
+        named_at: ctx.now,
+    };
+    if poll_staff::list(ctx.conn, &poll.row.id, account)?.iter().any(|appointment| appointment.role == role) {
+        return Ok(());
+    }
+    poll_staff::add(ctx.conn, &appointment)?;
+    let details = [("account", account.into()), ("role", role.as_str().into())];
+    audit::record_in_community(ctx, access, Entry::PollStaffNamed, &poll.row.id, &details)
+}
+
+/// Refuses people with a conflict of interest: the poll's candidates, a member whose recall it asks,
+/// and anybody marked as property company staff in any role.
+/// This is checked when they are appointed and whenever they handle a vote, because a conflict can arise later.
+pub(crate) fn check_no_conflict(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
+    let memberships = membership::list_in_community(ctx.conn, &poll.row.community_id, account)?;
+    let property_staff = memberships.iter().any(|membership| membership.property_staff);
+    term_guards::check_not_recalled(ctx, poll, account)?;
+    let is_candidate = nominations::is_nominee(ctx, poll, account)?;
+    check_eligible(is_candidate, property_staff).map_err(|exclusion| match exclusion {
+        Exclusion::PropertyStaff => Refusal::ConflictOfInterest.into(),
+        Exclusion::Candidate => Refusal::CandidateServes.into(),
+    })
+}
+
+/// Dismisses a teller or canvasser.
+pub fn dismiss(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, account: &str, role: &str) -> Result<()> {
+    let role = parse_poll_role(role)?;
+    check_not_counted(poll)?;
+    if !poll_staff::remove(ctx.conn, &poll.row.id, account, role)? {
+        return Err(Error::NotFound);
+    }
+    let details = [("account", account.into()), ("role", role.as_str().into())];
+    audit::record_in_community(ctx, access, Entry::PollStaffDismissed, &poll.row.id, &details)
+}
+
+/// Dismisses a person who has lost a role from all polls of the community that are not counted yet. Otherwise, inviting the
+/// person again would restore their appointments.
+pub(crate) fn dismiss_from_all_polls(ctx: &mut Context<'_>, access: &CommunityAccess, account: &str, role: Role) -> Result<()> {
+    for id in poll_staff::polls_by_account(ctx.conn, account, role)? {
+        if poll::by_id(ctx.conn, &id)?.is_none_or(|row| row.community_id != access.community()) {
+            continue;
+        }
+        let poll = super::lock(ctx, access, &id)?;
+        if poll.phase() < Phase::Counted {
+            dismiss(ctx, access, &poll, account, role.as_str())?;
+        }
+    }
+    Ok(())
+}
+
+/// Refuses if the poll is counted, because its staff list is then fixed.
+fn check_not_counted(poll: &Poll) -> Result<()> {
+    if poll.phase() < Phase::Counted { Ok(()) } else { Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into()) }
+}

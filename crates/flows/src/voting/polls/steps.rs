@@ -1,0 +1,64 @@
+//! State changes that depend only on the poll and its objections. Also lists the steps that a poll has taken.
+
+use yepiao_assembly::course::{Objections, Phase};
+use yepiao_assembly::pasted::clean_text;
+use yepiao_election::package::{Candidate, candidates_digest};
+use yepiao_store::TextEnum;
+use yepiao_store::voting::objection::{self, ObjectionTopic};
+use yepiao_store::voting::poll_step::{self, Step};
+
+use crate::accounts::communities;
+use crate::voting::polls::{Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply};
+use crate::{Result, ResultExt as _};
+
+/// 报名: opens the nomination period.
+pub fn open_nomination(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, reasons: WaiverReasons) -> Result<()> {
+    poll.election().ok_or(Refusal::NothingToElect)?;
+    let objections = count_unanswered(ctx, poll, &[ObjectionTopic::Roll])?;
+    apply(ctx, access, poll, Action::OpenNomination { objections }, reasons)
+}
+
+/// 候选人公示: publishes these candidates in this order. Replaces an earlier list. `undecided` is the number of nominations without a
+/// decision.
+pub fn publish_candidates(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    candidates: Vec<Candidate>,
+    undecided: u32,
+) -> Result<()> {
+    poll.election().ok_or(Refusal::NothingToElect)?;
+    let digest = candidates_digest(&[&candidates]).or_corrupt("polls.candidates")?;
+    let count = u32::try_from(candidates.len()).unwrap_or(u32::MAX);
+    poll.set_candidates(Some(candidates))?;
+    // Check that these candidates can be printed on a ballot. Otherwise the problem would appear after a week of publication.
+    let community = communities::get(ctx, access)?;
+    poll.draft_package(&community).check_draft(&poll.rules).map_err(|_| Refusal::PackageUnsound)?;
+    apply(ctx, access, poll, Action::PublishCandidates { candidates: digest, count, undecided }, WaiverReasons::default())
+}
+
+/// Moves the poll back to an earlier state, with a public reason.
+pub fn go_back(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, to: Phase, reason: &str) -> Result<()> {
+    apply(ctx, access, poll, Action::GoBack { to, reason: clean_text(reason) }, WaiverReasons::default())
+}
+
+/// 取消: cancels the poll, with a public reason.
+pub fn cancel(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &mut Poll, reason: &str) -> Result<()> {
+    apply(ctx, access, poll, Action::Cancel { reason: clean_text(reason) }, WaiverReasons::default())
+}
+
+/// Returns a page of the poll's steps whose number is greater than `after`.
+pub fn list_steps(ctx: &mut Context<'_>, poll: &Poll, after: i64, limit: i64) -> Result<Vec<Step>> {
+    Ok(poll_step::page(ctx.conn, &poll.row.id, after, limit)?)
+}
+
+/// The number of a poll's unanswered objections.
+pub fn count_open_objections(ctx: &mut Context<'_>, poll: &Poll) -> Result<u32> {
+    count_unanswered(ctx, poll, ObjectionTopic::ALL).map(|objections| objections.unanswered)
+}
+
+/// The number of unanswered objections about these topics.
+pub(crate) fn count_unanswered(ctx: &mut Context<'_>, poll: &Poll, topics: &[ObjectionTopic]) -> Result<Objections> {
+    let count = objection::count_unanswered(ctx.conn, &poll.row.id, topics)?;
+    Ok(Objections { unanswered: u32::try_from(count).unwrap_or(u32::MAX) })
+}

@@ -1,0 +1,114 @@
+//! Asks again what a poll has left undecided (重新表决), in a new poll that goes through every step and period.
+
+use yepiao_assembly::course::Phase;
+use yepiao_election::package::{AgendaItem, CommitteeItem};
+use yepiao_store::upkeep::erasure;
+use yepiao_store::voting::poll;
+
+use crate::base::column;
+use crate::voting::polls::{self, NewItem, Poll, PollContent};
+use crate::voting::{next_vote, nominations, ties};
+use crate::{CommunityAccess, Context, Result};
+
+/// Whether a poll's open questions can be asked again.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Repeat {
+    Impossible,
+    Possible,
+    /// The later poll with this id asks one of them.
+    Begun(String),
+}
+
+/// The questions that a published result leaves open. What a second round is for, or has failed to settle, is not among them.
+fn list_open_items<'p>(ctx: &mut Context<'_>, poll: &'p Poll) -> Result<Vec<&'p AgendaItem>> {
+    let is_second_round = poll.revote_of.is_some() || poll.follows.is_some();
+    let items: Vec<_> = poll.list_undecided().collect();
+    if items.is_empty() || poll.phase() < Phase::Published || is_second_round || erasure::is_erased(ctx.conn, &poll.row.id)? {
+        return Ok(Vec::new());
+    }
+    let has_run_off = poll.run_off.is_some() || ties::awaits_run_off(ctx, poll)?;
+    Ok(items.into_iter().filter(|item| !(has_run_off && matches!(item, AgendaItem::Choice(_)))).collect())
+}
+
+fn is_same_question(one: &AgendaItem, other: &AgendaItem) -> bool {
+    match (one, other) {
+        (AgendaItem::Committee(_), AgendaItem::Committee(_)) => true,
+        (AgendaItem::Matter(one), AgendaItem::Matter(other)) => one.title == other.title,
+        (AgendaItem::Choice(one), AgendaItem::Choice(other)) => one.title == other.title,
+        _ => false,
+    }
+}
+
+pub fn find_repeat(ctx: &mut Context<'_>, poll: &Poll) -> Result<Repeat> {
+    let open_items = list_open_items(ctx, poll)?;
+    find_repeat_of_items(ctx, poll, &open_items)
+}
+
+fn find_repeat_of_items(ctx: &mut Context<'_>, poll: &Poll, open_items: &[&AgendaItem]) -> Result<Repeat> {
+    if open_items.is_empty() {
+        return Ok(Repeat::Impossible);
+    }
+    let later_rows = poll::page(ctx.conn, &poll.row.community_id, false, (poll.row.created_at, &poll.row.id), i64::MAX)?;
+    for row in later_rows.into_iter().filter(|row| row.state != Phase::Cancelled) {
+        let items: Vec<AgendaItem> = column::from_json("polls.items", &row.items)?;
+        if items.iter().any(|item| open_items.iter().any(|open_item| is_same_question(item, open_item))) {
+            return Ok(Repeat::Begun(row.id));
+        }
+    }
+    Ok(Repeat::Possible)
+}
+
+/// The numbers, from 1, of those items of `poll` that `last` has left open.
+pub(crate) fn list_repeated_numbers(ctx: &mut Context<'_>, last: &Poll, poll: &Poll) -> Result<Vec<usize>> {
+    let open_items = list_open_items(ctx, last)?;
+    if find_repeat_of_items(ctx, last, &open_items)? != Repeat::Begun(poll.row.id.clone()) {
+        return Ok(Vec::new());
+    }
+    // Any later election settles a failed one, but 换届 does not repeat a by-election.
+    let is_same_scope = poll.election().map(|item| item.scope) == last.election().map(|item| item.scope);
+    let is_repeated = |item: &AgendaItem| {
+        (is_same_scope || !matches!(item, AgendaItem::Committee(_)))
+            && open_items.iter().any(|open_item| is_same_question(item, open_item))
+    };
+    Ok((1..).zip(&poll.items).filter(|(_, item)| is_repeated(item)).map(|(number, _)| number).collect())
+}
+
+/// The id of the poll that asks again, once owners can see it.
+pub fn find_public_repeat(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<String>> {
+    let Repeat::Begun(id) = find_repeat(ctx, poll)? else { return Ok(None) };
+    Ok(poll::by_id(ctx.conn, &id)?.and_then(|row| row.public_since).map(|_| id))
+}
+
+fn to_new_item(item: &AgendaItem) -> NewItem {
+    match item.clone() {
+        AgendaItem::Committee(CommitteeItem { title, text, scope, seats, alternates, .. }) => {
+            NewItem::Committee { title, text, scope, seats, alternates }
+        }
+        AgendaItem::Matter(matter) => NewItem::Matter(matter),
+        AgendaItem::Choice(choice) => NewItem::Choice(choice),
+    }
+}
+
+/// Creates a draft with the open questions of `last`, its arrangements and its nominations. `None` unless that is [`Repeat::Possible`].
+pub(super) fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll) -> Result<Option<Poll>> {
+    let open_items = list_open_items(ctx, last)?;
+    if find_repeat_of_items(ctx, last, &open_items)? != Repeat::Possible {
+        return Ok(None);
+    }
+    let items = open_items.into_iter().map(to_new_item).collect();
+    let content = PollContent {
+        convener: None,
+        // Slips and notices of both are in the owners' homes.
+        title: polls::find_free_title(ctx, access.community(), &last.row.title)?,
+        text: last.row.text.clone(),
+        items,
+        extent: last.extent.clone(),
+        annexes: last.annexes.clone(),
+        petition: None,
+    };
+    let poll = next_vote::begin(ctx, access, last, content)?;
+    if last.has_elected_nobody() {
+        nominations::copy_active_nominations(ctx, last, &poll)?;
+    }
+    Ok(Some(poll))
+}

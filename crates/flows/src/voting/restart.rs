@@ -1,0 +1,49 @@
+//! Restarts a cancelled poll by copying its texts, questions, rules, convener, contact and nominations to a new poll.
+//!
+//! The new poll is a draft and goes through the usual steps. Roll, candidates and notice are published for their full periods,
+//! because everybody must be told again who may vote, who the candidates are and when the voting is. The roll belongs to the
+//! community, so its newest version is used.
+
+use yepiao_assembly::course::{CourseRefusal, Phase};
+use yepiao_store::voting::poll;
+
+use crate::accounts::audit::{self, Action as Entry};
+use crate::voting::polls::Poll;
+use crate::voting::{nominations, polls, repeat, ties};
+use crate::{CommunityAccess, Context, Refusal, Result};
+
+/// Creates a new poll from a cancelled one. If the cancelled poll was a re-vote or a run-off, the new one is created from
+/// the first round. A poll that was counted can only be [repeated](repeat).
+pub fn restart(ctx: &mut Context<'_>, access: &CommunityAccess, last: &Poll, wants_new_title: bool) -> Result<Poll> {
+    if last.phase() != Phase::Cancelled {
+        let refusal = Refusal::Course(CourseRefusal::WrongPhase(last.phase()));
+        return repeat::begin(ctx, access, last)?.ok_or_else(|| refusal.into());
+    }
+    if let Some(tied) = &last.revote_of {
+        let tied_poll = polls::lock(ctx, access, tied)?;
+        return ties::create_revote(ctx, access, &tied_poll);
+    }
+    if let Some(first_round) = &last.follows {
+        let first_round = polls::lock(ctx, access, first_round)?;
+        return ties::create_run_off(ctx, access, &first_round);
+    }
+    let mut row = polls::copy_poll_row(ctx, last)?;
+    if wants_new_title {
+        row.title = polls::find_free_title(ctx, access.community(), &row.title)?;
+    }
+    poll::add(ctx.conn, &row)?;
+    polls::record_origin(ctx, last, &row.id, last.origin.convener)?;
+    polls::copy_agenda(ctx, last, &row.id, None)?;
+    polls::copy_contact(ctx, &last.row.id, &row.id)?;
+    let mut poll = Poll::read(ctx, row)?;
+    polls::link_petition(ctx, &mut poll, last.origin.petition_id.clone())?;
+    let copied_count = nominations::copy_active_nominations(ctx, last, &poll)?;
+    let count = i64::try_from(copied_count)?;
+    let details = [
+        ("rules", poll.rules.digest().to_string().into()),
+        ("again", last.row.id.as_str().into()),
+        ("nominations", count.into()),
+    ];
+    audit::record_in_community(ctx, access, Entry::PollBegun, &poll.row.id, &details)?;
+    Ok(poll)
+}

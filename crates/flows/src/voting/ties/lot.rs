@@ -1,0 +1,199 @@
+//! Resolves a tie by a random draw (抽签), if the rule set requires it.
+//!
+//! The draw works like the one for the order of candidates. Its entrants and the source of its seed are announced before the seed
+//! can be known. The seed is then entered once, and anybody can reproduce the draw with `sha256sum`
+//! ([`draw`](yepiao_assembly::nomination::order::draw)). The certificate is already signed by then, but the log still records the
+//! digests of the announcement and the seed, so that somebody who controls the database cannot replace them later. A poll has
+//! only one such draw.
+
+use serde::{Deserialize, Serialize};
+use yepiao_assembly::nomination::order::draw::draw;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::log::leaf::Entry as LogEntry;
+use yepiao_election::rules::TieRule;
+use yepiao_store::Millis;
+use yepiao_store::voting::tie_lot::{self, TieDraw as Row};
+
+use crate::accounts::audit::{self, Action as Entry};
+use crate::base::{column, fields};
+use crate::voting::polls::{Poll, lock};
+use crate::voting::ties::{ElectionResult, Tie};
+use crate::voting::{counting, log, polls};
+use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, reactions};
+
+/// The announcement of a tie-breaking draw. The log records the digest of its canonical JSON.
+#[derive(Serialize, Deserialize)]
+pub struct Announcement {
+    poll: String,
+    /// SHA-256 of the certificate that reports the tie, hexadecimal.
+    certificate: String,
+    /// The tied candidates' names, as on the ballot. They are the input of the draw.
+    pub entrants: Vec<String>,
+    pub source: String,
+    /// The earliest time at which the seed can be known, UTC milliseconds.
+    seed_from: Millis,
+}
+
+/// The announcement with its seed.
+#[derive(Serialize)]
+struct SeededAnnouncement<'d> {
+    announcement: &'d str,
+    seed: &'d str,
+}
+
+/// The result of one tie: the candidates' names, ordered by rank.
+pub struct TieResult {
+    /// Candidates who get seats.
+    pub seats: Vec<String>,
+    /// Candidates who become alternates, in order.
+    pub alternates: Vec<String>,
+    /// Candidates who neither get a seat nor become alternates.
+    pub unelected: Vec<String>,
+}
+
+/// The public state of a draw that resolves ties.
+pub struct TieDrawState {
+    pub row: Row,
+    pub announcement: Announcement,
+    /// The entrants in the drawn order, and the result for each tie; `None` until the seed is entered.
+    pub outcome: Option<(Vec<String>, Vec<TieResult>)>,
+}
+
+/// The ties that a random draw has to resolve.
+struct UnresolvedTies {
+    certificate: Digest,
+    entrants: Vec<String>,
+    /// The ties; their candidates are indices into `entrants`.
+    ties: Vec<Tie>,
+}
+
+fn load_unresolved_ties(ctx: &mut Context<'_>, id: &str) -> Result<UnresolvedTies> {
+    let certified = counting::certified_result(ctx, id)?;
+    let (mut entrants, mut ties) = (Vec::new(), Vec::new());
+    for election in ElectionResult::from_certificate(&certified.payload)? {
+        for tie in election.ties() {
+            let first = entrants.len();
+            for candidate in &tie.candidates {
+                entrants.push(election.name(*candidate).ok_or(Fault::Impossible("a tie of nobody"))?.to_owned());
+            }
+            ties.push(Tie { candidates: (first..entrants.len()).collect(), ..tie.clone() });
+        }
+    }
+    if ties.is_empty() {
+        Err(Refusal::NoTie.into())
+    } else {
+        Ok(UnresolvedTies { certificate: certified.digest, entrants, ties })
+    }
+}
+
+fn draw_order(seed: &str, entrants: &[String]) -> Result<Vec<usize>> {
+    Ok(draw(seed, entrants).map_err(|_| Refusal::DrawUnusable)?)
+}
+
+/// Resolves each tie: in the drawn order, its candidates first fill the seats and then become alternates.
+fn resolve_ties(order: &[usize], unresolved_ties: &UnresolvedTies) -> Vec<TieResult> {
+    let resolve_tie = |tie: &Tie| {
+        let ranked = order.iter().filter(|entrant| tie.candidates.contains(entrant));
+        let mut names = ranked.filter_map(|entrant| unresolved_ties.entrants.get(*entrant).cloned());
+        let mut take_names = |count: u16| names.by_ref().take(usize::from(count)).collect();
+        let (seats, alternates) = (take_names(tie.seats), take_names(tie.alternates));
+        TieResult { seats, alternates, unelected: names.collect() }
+    };
+    unresolved_ties.ties.iter().map(resolve_tie).collect()
+}
+
+fn load_state(ctx: &mut Context<'_>, row: Row) -> Result<TieDrawState> {
+    let announcement: Announcement = column::from_json("tie_lots.announcement", &row.announcement)?;
+    let outcome = match row.seed.as_deref() {
+        None => None,
+        Some(seed) => {
+            let (order, open_ties) = (draw_order(seed, &announcement.entrants)?, load_unresolved_ties(ctx, &row.poll_id)?);
+            let names = order.iter().filter_map(|entrant| announcement.entrants.get(*entrant).cloned()).collect();
+            Some((names, resolve_ties(&order, &open_ties)))
+        }
+    };
+    Ok(TieDrawState { row, announcement, outcome })
+}
+
+/// Appends the digest of a text to the poll's public log. Returns the leaf index.
+fn append_digest_to_log(ctx: &mut Context<'_>, poll: &Poll, text: &str) -> Result<i64> {
+    let entry = LogEntry::Notice { sha256: Digest::of(text.as_bytes()) };
+    let appended = log::append(ctx, &poll.row.id, entry)?;
+    Ok(i64::try_from(appended.leaf.index)?)
+}
+
+fn to_canonical_json(value: &impl Serialize) -> Result<String> {
+    Ok(column::to_jcs("tie_lots.announcement", value)?)
+}
+
+/// Announces a random draw among all tied candidates. The announcement states the source of the seed and the earliest time at
+/// which the seed can be known.
+pub fn announce_lot(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &str,
+    source: &str,
+    seed_from: Millis,
+) -> Result<TieDrawState> {
+    let poll = lock(ctx, access, poll)?;
+    if poll.rules.rules().tie.value != TieRule::Lot {
+        return Err(Refusal::TieByRevote.into());
+    }
+    let source = fields::line("source", source, 200)?;
+    fields::require_future("seed_from", seed_from, ctx.now)?;
+    let unresolved_ties = load_unresolved_ties(ctx, &poll.row.id)?;
+    if tie_lot::find(ctx.conn, &poll.row.id)?.is_some() {
+        return Err(Refusal::DrawnAlready.into());
+    }
+    // Before announcing the draw, check that it can be run with these entrants.
+    draw_order("-", &unresolved_ties.entrants)?;
+    let announcement = Announcement {
+        poll: poll.row.id.clone(),
+        certificate: unresolved_ties.certificate.to_string(),
+        entrants: unresolved_ties.entrants,
+        source,
+        seed_from,
+    };
+    let announcement_json = to_canonical_json(&announcement)?;
+    let row = Row {
+        poll_id: poll.row.id.clone(),
+        announced_index: append_digest_to_log(ctx, &poll, &announcement_json)?,
+        announcement: announcement_json,
+        seed_from,
+        announced_at: ctx.now,
+        seed: None,
+        seeded_at: None,
+        seeded_index: None,
+    };
+    tie_lot::add(ctx.conn, &row)?;
+    audit::record_in_community(ctx, access, Entry::DrawAnnounced, &row.poll_id, &[("index", row.announced_index.into())])?;
+    load_state(ctx, row)
+}
+
+/// Sets the seed of the draw. Allowed only once, and not before `seed_from`.
+pub fn set_tie_draw_seed(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str, seed: &str) -> Result<TieDrawState> {
+    let poll = lock(ctx, access, poll)?;
+    let id = poll.row.id.as_str();
+    let seed = fields::line("seed", seed, 200)?;
+    let row = tie_lot::find(ctx.conn, id)?.filter(|row| row.seed.is_none()).ok_or(Refusal::DrawMissing)?;
+    if row.seed_from > ctx.now {
+        return Err(Refusal::DrawTooEarly.into());
+    }
+    let lot = load_state(ctx, row)?;
+    draw_order(&seed, &lot.announcement.entrants)?;
+    let seeded_json = to_canonical_json(&SeededAnnouncement { announcement: &lot.row.announcement, seed: &seed })?;
+    let index = append_digest_to_log(ctx, &poll, &seeded_json)?;
+    if !tie_lot::set_seed(ctx.conn, id, &seed, ctx.now, index)? {
+        return Err(Refusal::DrawMissing.into());
+    }
+    audit::record_in_community(ctx, access, Entry::DrawSeeded, id, &[("index", index.into())])?;
+    reactions::after_lot_drawn(ctx, id)?;
+    get_tie_draw(ctx, id)
+}
+
+/// Returns the tie-breaking draw of a public poll.
+pub fn get_tie_draw(ctx: &mut Context<'_>, id: &str) -> Result<TieDrawState> {
+    polls::load_public(ctx, id)?;
+    let row = tie_lot::find(ctx.conn, id)?.ok_or(Error::NotFound)?;
+    load_state(ctx, row)
+}

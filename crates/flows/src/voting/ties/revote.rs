@@ -1,0 +1,49 @@
+//! Re-votes (再次表决): if a tie leaves seats unfilled and the rule set requires it, the owners vote again.
+//!
+//! A re-vote is a [second round](super::second_round) among the tied candidates. No new nominations are allowed.
+
+use serde_json::Value;
+use yepiao_assembly::course::Phase;
+use yepiao_election::package::{AgendaItem, CommitteeItem, Scope};
+use yepiao_election::rules::TieRule;
+use yepiao_store::voting::{poll, revote as revotes};
+
+use crate::voting::polls::Poll;
+use crate::voting::ties::second_round::{SecondRound, check_result_published};
+use crate::voting::ties::{ElectionResult, Tie};
+use crate::voting::{counting, nominations};
+use crate::{CommunityAccess, Context, Fault, Refusal, Result};
+
+/// Finds the tie that leaves seats unfilled. A tie that affects only the order of alternates does not need a re-vote.
+fn find_seat_tie(payload: &Value) -> Result<Option<Tie>> {
+    let elections = ElectionResult::from_certificate(payload)?;
+    Ok(elections.iter().flat_map(ElectionResult::ties).find(|tie| tie.seats > 0).cloned())
+}
+
+/// Creates a re-vote between the tied candidates, with a fixed question. The result of `tied_poll` must be public already.
+pub fn create_revote(ctx: &mut Context<'_>, access: &CommunityAccess, tied_poll: &Poll) -> Result<Poll> {
+    check_result_published(tied_poll)?;
+    let election = tied_poll.election().ok_or(Refusal::NothingToElect)?;
+    let tie = find_seat_tie(&counting::certified_result(ctx, &tied_poll.row.id)?.payload)?.ok_or(Refusal::NoTie)?;
+    if tied_poll.rules.rules().tie.value == TieRule::Lot {
+        return Err(Refusal::TieByLot.into());
+    }
+    for revote_id in revotes::list(ctx.conn, &tied_poll.row.id)? {
+        let revote = poll::by_id(ctx.conn, &revote_id)?.ok_or(Fault::Impossible("a re-vote that is no poll"))?;
+        if revote.state != Phase::Cancelled {
+            return Err(Refusal::RevoteBegun.into());
+        }
+    }
+    let item = AgendaItem::Committee(CommitteeItem {
+        title: SecondRound::Revote.mark_title(&election.title),
+        text: election.text.clone(),
+        scope: Scope::Vacancies,
+        seats: tie.seats,
+        alternates: tie.alternates,
+        vote: election.vote,
+        candidates: Vec::new(),
+    });
+    let poll = SecondRound::Revote.create(ctx, access, tied_poll, &[item])?;
+    nominations::copy_tied_candidates(ctx, tied_poll, &tie.candidates, &poll)?;
+    Ok(poll)
+}

@@ -1,0 +1,73 @@
+//! What re-votes and run-offs have in common.
+//!
+//! A second round is a separate poll, because a poll's question, keys, roll and ballots belong to exactly one count. It copies
+//! the first round's rules, extent, annexes, convener and contact. It follows the normal steps: roll and notice are published for their full
+//! periods, so that everybody knows them, and it needs its own quorum.
+
+use yepiao_assembly::course::Phase;
+use yepiao_election::package::AgendaItem;
+use yepiao_store::voting::poll::{self, Poll as Row};
+use yepiao_store::voting::revote as revotes;
+
+use crate::accounts::audit::{self, Action as Entry};
+use crate::base::column;
+use crate::voting::polls::{self, Poll};
+use crate::{CommunityAccess, Context, Refusal, Result};
+
+/// Refuses until the first round's result is public.
+pub(super) const fn check_result_published(first_round: &Poll) -> Result<(), Refusal> {
+    if matches!(first_round.phase(), Phase::Published | Phase::Final | Phase::Filed) {
+        Ok(())
+    } else {
+        Err(Refusal::NotPublished)
+    }
+}
+
+/// Why there is a second round.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum SecondRound {
+    Revote,
+    RunOff,
+}
+
+impl SecondRound {
+    /// Marks the title of a poll or of a question as that of this round.
+    pub(super) fn mark_title(self, title: &str) -> String {
+        let suffix = match self {
+            Self::Revote => "（再次表决）",
+            Self::RunOff => "（第二轮）",
+        };
+        polls::add_title_suffix(title, suffix)
+    }
+
+    /// Creates the poll of this round, which asks `items`.
+    pub(super) fn create(
+        self,
+        ctx: &mut Context<'_>,
+        access: &CommunityAccess,
+        first_round: &Poll,
+        items: &[AgendaItem],
+    ) -> Result<Poll> {
+        let first_id = &first_round.row.id;
+        let row = Row {
+            title: self.mark_title(&first_round.row.title),
+            items: column::to_json("polls.items", items)?,
+            ..polls::copy_poll_row(ctx, first_round)?
+        };
+        poll::add(ctx.conn, &row)?;
+        polls::copy_agenda(ctx, first_round, &row.id, (self == Self::RunOff).then(|| first_id.clone()))?;
+        polls::record_origin(ctx, first_round, &row.id, first_round.origin.convener)?;
+        polls::copy_contact(ctx, first_id, &row.id)?;
+        let link = match self {
+            Self::Revote => {
+                revotes::add(ctx.conn, &row.id, first_id)?;
+                "revote_of"
+            }
+            Self::RunOff => "follows",
+        };
+        let poll = Poll::read(ctx, row)?;
+        let details = [("rules", poll.rules.digest().to_string().into()), (link, first_id.as_str().into())];
+        audit::record_in_community(ctx, access, Entry::PollBegun, &poll.row.id, &details)?;
+        Ok(poll)
+    }
+}

@@ -1,0 +1,115 @@
+//! Time stamps (时间戳) for a poll's opening and certificate, a board's checkpoints and a list's end.
+//!
+//! An act only notes a digest, whether or not the operator has named an authority. The authority is asked in the background, so its
+//! failure blocks nothing.
+
+use std::ops::RangeInclusive;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use yepiao_crypto::hash::Digest;
+use yepiao_election::time::MINUTE_MS;
+use yepiao_store::Millis;
+use yepiao_store::voting::time_stamp::{self, StampRequest, StampedKind};
+
+use crate::accounts::rehearsal;
+use crate::voting::polls::Poll;
+use crate::{Context, Result, ResultExt as _};
+
+/// The least time between two stamps of one board. Stamps cost money, and the staff may post as much as they like.
+const BOARD_INTERVAL_MS: Millis = 10 * MINUTE_MS;
+/// How long a digest waits after an attempt. Meanwhile no other instance asks for it.
+const RETRY_DELAY_MS: Millis = 5 * MINUTE_MS;
+
+/// The text that is to be stamped.
+#[derive(Debug, Clone, Copy)]
+pub enum Subject<'s> {
+    /// A board's checkpoint of this size.
+    Board {
+        size: u64,
+    },
+    ListEnd,
+    Opening {
+        poll: &'s str,
+    },
+    Certificate {
+        poll: &'s str,
+    },
+}
+
+/// Notes that a text is to be stamped. The caller holds the lock of the board, list or poll. Rehearsals get no stamps.
+pub fn request(ctx: &mut Context<'_>, community: &str, subject: Subject<'_>, text: &str) -> Result<()> {
+    let digest = Digest::of(text.as_bytes()).to_string();
+    if rehearsal::is_rehearsal(ctx, community)? || time_stamp::exists(ctx.conn, &digest)? {
+        return Ok(());
+    }
+    let (kind, poll, board_size) = match subject {
+        Subject::Board { size } => (StampedKind::Board, None, Some(i64::try_from(size)?)),
+        Subject::ListEnd => (StampedKind::ListEnd, None, None),
+        Subject::Opening { poll } => (StampedKind::Opening, Some(poll), None),
+        Subject::Certificate { poll } => (StampedKind::Certificate, Some(poll), None),
+    };
+    let mut due_at = ctx.now;
+    if kind == StampedKind::Board {
+        // A checkpoint covers the earlier ones.
+        time_stamp::delete_untried_checkpoints(ctx.conn, community)?;
+        let last_attempt = time_stamp::find_last_board_attempt(ctx.conn, community)?;
+        due_at = last_attempt.map_or(due_at, |at| at.saturating_add(BOARD_INTERVAL_MS).max(due_at));
+    }
+    let request = StampRequest {
+        digest,
+        community_id: community.to_owned(),
+        kind,
+        poll_id: poll.map(str::to_owned),
+        board_size,
+        requested_at: ctx.now,
+        due_at: Some(due_at),
+    };
+    Ok(time_stamp::add(ctx.conn, &request)?)
+}
+
+/// A digest that the authority should be asked for now.
+pub fn find_due(ctx: &mut Context<'_>) -> Result<Option<Digest>> {
+    let Some(digest) = time_stamp::find_due(ctx.conn, ctx.now)? else { return Ok(None) };
+    Ok(Some(digest.parse().or_fault("invalid digest of a time stamp")?))
+}
+
+/// Takes a due digest for one attempt. Returns false if another instance has taken it.
+pub fn claim(ctx: &mut Context<'_>, digest: Digest) -> Result<bool> {
+    Ok(time_stamp::claim(ctx.conn, &digest.to_string(), ctx.now, ctx.now.saturating_add(RETRY_DELAY_MS))?)
+}
+
+/// Stores the authority's reply, or why there is none.
+pub fn save_outcome(ctx: &mut Context<'_>, digest: Digest, outcome: &Result<Vec<u8>, String>) -> Result<()> {
+    let digest = digest.to_string();
+    match outcome {
+        Ok(reply) => time_stamp::save_reply(ctx.conn, &digest, &STANDARD.encode(reply))?,
+        Err(failure) => time_stamp::save_failure(ctx.conn, &digest, failure)?,
+    }
+    Ok(())
+}
+
+/// The authority's reply for a text, if it has come.
+pub fn find_reply(ctx: &mut Context<'_>, text: &str) -> Result<Option<Vec<u8>>> {
+    time_stamp::find_reply(ctx.conn, &Digest::of(text.as_bytes()).to_string())?.as_deref().map(decode).transpose()
+}
+
+/// The reply for a poll's opening or certificate, if it has come.
+pub fn find_poll_reply(ctx: &mut Context<'_>, poll: &Poll, kind: StampedKind) -> Result<Option<Vec<u8>>> {
+    time_stamp::find_poll_reply(ctx.conn, &poll.row.community_id, &poll.row.id, kind)?.as_deref().map(decode).transpose()
+}
+
+/// The size and the reply of a board's smallest stamped checkpoint among these sizes.
+pub(crate) fn find_board_reply(
+    ctx: &mut Context<'_>,
+    community: &str,
+    sizes: RangeInclusive<u64>,
+) -> Result<Option<(u64, Vec<u8>)>> {
+    let sizes = i64::try_from(*sizes.start())?..=i64::try_from(*sizes.end())?;
+    let Some((size, reply)) = time_stamp::find_board_reply(ctx.conn, community, sizes)? else { return Ok(None) };
+    Ok(Some((u64::try_from(size)?, decode(&reply)?)))
+}
+
+fn decode(reply: &str) -> Result<Vec<u8>> {
+    Ok(STANDARD.decode(reply).or_fault("a time stamp that is not base64")?)
+}

@@ -1,0 +1,55 @@
+//! Counts attempts to sign in, by the digest of the login.
+
+use crate::base::prelude::*;
+use crate::base::schema::sign_in_attempts::{self, dsl};
+use crate::{Connection, Millis, Result, plus_one};
+
+/// The counter of sign-in attempts for one login.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = sign_in_attempts, treat_none_as_default_value = false)]
+pub struct Attempts {
+    /// SHA-256 of the lower-case login, hexadecimal.
+    pub login_digest: String,
+    /// Number of attempts since the last successful sign-in, including the current one.
+    pub failures: i64,
+    pub last_at: Millis,
+    /// Sign-in attempts are rejected until this time.
+    pub locked_until: Millis,
+}
+
+/// Counts an attempt before the password is checked, so that parallel attempts get different counts. Returns `None` while the
+/// login is locked. If two attempts create the counter at once, one gets `StoreError::Duplicate` and can retry.
+pub fn increment_count(conn: &mut Connection, login_digest: &str, now: Millis) -> Result<Option<i64>> {
+    let row = dsl::sign_in_attempts.find(login_digest).filter(dsl::locked_until.le(now));
+    let failures = diesel::update(row)
+        .set((dsl::failures.eq(plus_one(dsl::failures)), dsl::last_at.eq(now)))
+        .returning(dsl::failures)
+        .get_result(conn)
+        .optional()?;
+    if failures.is_some() {
+        return Ok(failures);
+    }
+    if locked_until(conn, login_digest)?.is_some() {
+        return Ok(None);
+    }
+    let first = Attempts { login_digest: login_digest.to_owned(), failures: 1, last_at: now, locked_until: 0 };
+    diesel::insert_into(dsl::sign_in_attempts).values(first).execute(conn)?;
+    Ok(Some(1))
+}
+
+/// Returns the time until which the login is locked, or `None` if there were no sign-in attempts.
+pub fn locked_until(conn: &mut Connection, login_digest: &str) -> Result<Option<Millis>> {
+    Ok(dsl::sign_in_attempts.find(login_digest).select(dsl::locked_until).first(conn).optional()?)
+}
+
+pub fn lock(conn: &mut Connection, login_digest: &str, until: Millis) -> Result<()> {
+    diesel::update(dsl::sign_in_attempts.find(login_digest)).set(dsl::locked_until.eq(until)).execute(conn)?;
+    Ok(())
+}
+
+/// Resets this login's counter. Also deletes the counters that have had no attempts since `cutoff`.
+pub fn reset_count(conn: &mut Connection, login_digest: &str, cutoff: Millis) -> Result<()> {
+    let old = dsl::last_at.lt(cutoff).and(dsl::locked_until.lt(cutoff));
+    diesel::delete(dsl::sign_in_attempts.filter(dsl::login_digest.eq(login_digest).or(old))).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,123 @@
+//! Communities (小区).
+
+use crate::base::connection::MultiBackend;
+use crate::base::prelude::*;
+use crate::base::schema::{communities, memberships};
+use crate::base::search::{Pattern, matches_pattern};
+use crate::{Connection, Millis, Result, plus_one};
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = communities, treat_none_as_default_value = false)]
+pub struct Community {
+    /// UUIDv7.
+    pub id: String,
+    /// Row version, incremented on every update.
+    pub version: i64,
+    pub name: String,
+    pub address: String,
+    /// Id of the rule set.
+    pub rules: String,
+    /// IANA name of the time zone.
+    pub time_zone: String,
+    pub created_at: Millis,
+    /// The date on which the preparatory group was formed, such as `2027-03-01`.
+    pub group_formed_on: Option<String>,
+    /// For a rehearsal, the id of the real community; `None` for a real community.
+    pub rehearsal_of: Option<String>,
+    /// For a rehearsal, the time at which it will be deleted.
+    pub wipe_at: Option<Millis>,
+    /// The street office whose staff supervise it.
+    pub office_id: Option<String>,
+}
+
+/// Which communities a page has. Every condition that is set must hold.
+#[derive(Default)]
+pub struct Filter {
+    /// Those in which this account has a role, and those of these offices.
+    pub seen_by: Option<(String, Vec<String>)>,
+    /// Those of these street offices.
+    pub offices: Option<Vec<String>>,
+    /// The community with this id, and its rehearsal.
+    pub id: Option<String>,
+    /// Those whose name or address matches.
+    pub search: Option<Pattern>,
+    pub without_rehearsals: bool,
+}
+
+pub fn add(conn: &mut Connection, community: &Community) -> Result<()> {
+    diesel::insert_into(communities::table).values(community).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Community>> {
+    Ok(communities::table.find(id).select(Community::as_select()).first(conn).optional()?)
+}
+
+pub fn rehearsal(conn: &mut Connection, id: &str) -> Result<Option<Community>> {
+    let rows = communities::table.filter(communities::rehearsal_of.eq(id)).select(Community::as_select());
+    Ok(rows.first(conn).optional()?)
+}
+
+pub fn expired_rehearsals(conn: &mut Connection, now: Millis) -> Result<Vec<Community>> {
+    let rows = communities::table.filter(communities::rehearsal_of.is_not_null()).filter(communities::wipe_at.le(now));
+    Ok(rows.order(communities::wipe_at).limit(10).select(Community::as_select()).load(conn)?)
+}
+
+/// Locks the community until the transaction ends, so that only one transaction at a time assigns sequence numbers in it. Returns
+/// whether the community exists.
+pub fn lock(conn: &mut Connection, id: &str) -> Result<bool> {
+    // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which diesel does not support on both engines.
+    let row = diesel::update(communities::table.find(id));
+    Ok(row.set(communities::version.eq(communities::version)).execute(conn)? == 1)
+}
+
+/// Returns a page of communities after the id `after`.
+pub fn page(conn: &mut Connection, filter: &Filter, after: &str, limit: i64) -> Result<Vec<Community>> {
+    let mut rows = communities::table.select(Community::as_select()).into_boxed::<MultiBackend>();
+    if let Some((account, offices)) = &filter.seen_by {
+        let with_role = memberships::table.filter(memberships::account_id.eq(account)).select(memberships::community_id);
+        rows = rows.filter(communities::id.eq_any(with_role));
+        if !offices.is_empty() {
+            rows = rows.or_filter(communities::office_id.eq_any(offices));
+        }
+    }
+    if let Some(offices) = &filter.offices {
+        rows = rows.filter(communities::office_id.eq_any(offices));
+    }
+    if let Some(id) = &filter.id {
+        rows = rows.filter(communities::id.eq(id).or(communities::rehearsal_of.eq(id)));
+    }
+    if let Some(search) = &filter.search {
+        let has_words = matches_pattern!(communities::name, search).or(matches_pattern!(communities::address, search));
+        rows = rows.filter(has_words.or(communities::id.eq_any(&search.communities)));
+    }
+    if filter.without_rehearsals {
+        rows = rows.filter(communities::rehearsal_of.is_null());
+    }
+    Ok(rows.filter(communities::id.gt(after)).order(communities::id).limit(limit).load(conn)?)
+}
+
+/// Whether a community belongs to one of these offices.
+pub fn belongs_to(conn: &mut Connection, id: &str, offices: &[String]) -> Result<bool> {
+    Ok(communities::table.find(id).filter(communities::office_id.eq_any(offices)).count().get_result::<i64>(conn)? > 0)
+}
+
+pub fn set_office(conn: &mut Connection, id: &str, office: Option<&str>) -> Result<()> {
+    let change = (communities::office_id.eq(office), communities::version.eq(plus_one(communities::version)));
+    diesel::update(communities::table.find(id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// Updates a community, unless it was changed since `community.version`. Returns whether it was updated.
+pub fn update(conn: &mut Connection, community: &Community) -> Result<bool> {
+    let row = communities::table.find(&community.id).filter(communities::version.eq(community.version));
+    let change = (
+        communities::name.eq(&community.name),
+        communities::address.eq(&community.address),
+        communities::rules.eq(&community.rules),
+        communities::time_zone.eq(&community.time_zone),
+        communities::group_formed_on.eq(&community.group_formed_on),
+        communities::version.eq(plus_one(communities::version)),
+    );
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}

@@ -1,0 +1,18 @@
+//! The rules that an estate has adopted.
+
+use crate::base::prelude::*;
+use crate::base::schema::community_rules;
+use crate::{Connection, Result};
+
+/// The saved changes as JSON; `None` if the estate never saved any.
+pub fn find(conn: &mut Connection, community: &str) -> Result<Option<String>> {
+    Ok(community_rules::table.find(community).select(community_rules::changes).first(conn).optional()?)
+}
+
+/// Sets or replaces the changes. The caller must have locked the community.
+pub fn set(conn: &mut Connection, community: &str, changes: &str) -> Result<()> {
+    diesel::delete(community_rules::table.find(community)).execute(conn)?;
+    let row = (community_rules::community_id.eq(community), community_rules::changes.eq(changes));
+    diesel::insert_into(community_rules::table).values(row).execute(conn)?;
+    Ok(())
+}

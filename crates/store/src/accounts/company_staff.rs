@@ -1,0 +1,48 @@
+//! The accounts that answer for the property company (物业) of a community.
+
+use crate::base::prelude::*;
+use crate::base::schema::{accounts, company_staff};
+use crate::{Connection, Millis, Result};
+
+/// An account of the property company.
+#[derive(Queryable)]
+pub struct CompanyAccount {
+    pub id: String,
+    pub login: String,
+    pub name: String,
+}
+
+/// Returns `StoreError::Duplicate` if the account already answers for this community's company.
+pub fn add(conn: &mut Connection, community: &str, account: &str, now: Millis) -> Result<()> {
+    let row =
+        (company_staff::community_id.eq(community), company_staff::account_id.eq(account), company_staff::granted_at.eq(now));
+    diesel::insert_into(company_staff::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+pub fn contains(conn: &mut Connection, community: &str, account: &str) -> Result<bool> {
+    Ok(company_staff::table.find((community, account)).count().get_result::<i64>(conn)? > 0)
+}
+
+/// The ids of the communities in which the account answers for the company.
+pub fn list_communities(conn: &mut Connection, account: &str) -> Result<Vec<String>> {
+    let rows = company_staff::table.filter(company_staff::account_id.eq(account));
+    Ok(rows.order(company_staff::community_id).select(company_staff::community_id).load(conn)?)
+}
+
+/// A page of a community's company accounts, ordered by id.
+pub fn page(conn: &mut Connection, community: &str, after: &str, limit: i64) -> Result<Vec<CompanyAccount>> {
+    let rows = company_staff::table
+        .inner_join(accounts::table)
+        .filter(company_staff::community_id.eq(community))
+        .filter(company_staff::account_id.gt(after))
+        .order(company_staff::account_id)
+        .limit(limit)
+        .select((accounts::id, accounts::login, accounts::name));
+    Ok(rows.load(conn)?)
+}
+
+/// Returns whether the account answered for the company.
+pub fn remove(conn: &mut Connection, community: &str, account: &str) -> Result<bool> {
+    Ok(diesel::delete(company_staff::table.find((community, account))).execute(conn)? == 1)
+}

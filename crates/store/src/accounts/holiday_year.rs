@@ -1,0 +1,19 @@
+//! The years of holidays that an operator has entered.
+
+use crate::base::prelude::*;
+use crate::base::schema::holiday_years;
+use crate::{Connection, Result};
+
+/// Each year with its days as JSON, earliest first.
+pub fn list(conn: &mut Connection) -> Result<Vec<(i64, String)>> {
+    Ok(holiday_years::table.order(holiday_years::year).select((holiday_years::year, holiday_years::days)).load(conn)?)
+}
+
+/// Stores a year, in the place of what was stored for it.
+pub fn set(conn: &mut Connection, year: i64, days: &str) -> Result<()> {
+    diesel::delete(holiday_years::table.find(year)).execute(conn)?;
+    diesel::insert_into(holiday_years::table)
+        .values((holiday_years::year.eq(year), holiday_years::days.eq(days)))
+        .execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,35 @@
+//! Browsers on which an account has given a code.
+
+use crate::base::prelude::*;
+use crate::base::schema::known_browsers::{self, dsl};
+use crate::{Connection, Millis, Result};
+
+#[derive(Insertable)]
+#[diesel(table_name = known_browsers, treat_none_as_default_value = false)]
+pub struct KnownBrowser {
+    /// SHA-256 of the secret in the browser's cookie, hexadecimal.
+    pub id: String,
+    pub account_id: String,
+    pub expires_at: Millis,
+}
+
+pub fn add(conn: &mut Connection, browser: &KnownBrowser) -> Result<()> {
+    diesel::insert_into(known_browsers::table).values(browser).execute(conn)?;
+    Ok(())
+}
+
+pub fn contains(conn: &mut Connection, id: &str, account: &str, now: Millis) -> Result<bool> {
+    let row = known_browsers::table.find(id).filter(dsl::account_id.eq(account)).filter(dsl::expires_at.gt(now));
+    Ok(row.count().get_result::<i64>(conn)? > 0)
+}
+
+/// Forgets all browsers of an account, except the one with the given id.
+pub fn delete_all_except(conn: &mut Connection, account: &str, except_id: &str) -> Result<()> {
+    diesel::delete(known_browsers::table.filter(dsl::account_id.eq(account)).filter(dsl::id.ne(except_id))).execute(conn)?;
+    Ok(())
+}
+
+pub fn delete_expired(conn: &mut Connection, now: Millis) -> Result<()> {
+    diesel::delete(known_browsers::table.filter(dsl::expires_at.lt(now))).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,30 @@
+//! Counts the entries of the audit log in which somebody looked at personal data.
+
+use diesel::dsl::count_star;
+
+use crate::base::prelude::*;
+use crate::base::schema::audit_entries::{self, dsl};
+use crate::{Connection, Millis, Result};
+
+/// How many entries with one of these actions each account has in a chain, since `since`.
+pub fn count_by_account(
+    conn: &mut Connection,
+    chain: &str,
+    actions: &[&str],
+    since: Millis,
+) -> Result<Vec<(Option<String>, i64)>> {
+    let rows = audit_entries::table.filter(dsl::chain.eq(chain)).filter(dsl::action.eq_any(actions)).filter(dsl::at.ge(since));
+    Ok(rows.group_by(dsl::account_id).select((dsl::account_id, count_star())).load(conn)?)
+}
+
+/// The times of up to `limit` such entries of one account, newest first.
+pub fn list_times(
+    conn: &mut Connection,
+    (chain, account): (&str, &str),
+    actions: &[&str],
+    since: Millis,
+    limit: i64,
+) -> Result<Vec<Millis>> {
+    let rows = audit_entries::table.filter(dsl::chain.eq(chain)).filter(dsl::action.eq_any(actions)).filter(dsl::at.ge(since));
+    Ok(rows.filter(dsl::account_id.eq(account)).order(dsl::at.desc()).limit(limit).select(dsl::at).load(conn)?)
+}

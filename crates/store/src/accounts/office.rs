@@ -1,0 +1,115 @@
+//! Street offices (街道) and districts (区), and their staff.
+
+use crate::base::connection::MultiBackend;
+use crate::base::prelude::*;
+use crate::base::schema::{accounts, communities, office_staff, offices};
+use crate::{Connection, Millis, Result, column_enum, plus_one};
+
+column_enum! {
+    pub enum OfficeKind {
+        /// 街道 or 乡镇. Estates belong to it.
+        Street,
+        /// 区 or 县. Street offices belong to it.
+        District,
+    }
+}
+
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = offices, treat_none_as_default_value = false)]
+pub struct Office {
+    /// UUIDv7.
+    pub id: String,
+    /// Row version, incremented on every update.
+    pub version: i64,
+    pub kind: OfficeKind,
+    pub name: String,
+    /// The district of a street office.
+    pub district_id: Option<String>,
+    pub created_at: Millis,
+    /// Where it receives owners. Empty if unknown.
+    pub address: String,
+}
+
+/// An account of an office's staff.
+#[derive(Queryable)]
+pub struct OfficeAccount {
+    pub id: String,
+    pub login: String,
+    pub name: String,
+}
+
+pub fn add(conn: &mut Connection, office: &Office) -> Result<()> {
+    diesel::insert_into(offices::table).values(office).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Office>> {
+    Ok(offices::table.find(id).select(Office::as_select()).first(conn).optional()?)
+}
+
+/// A page of offices after the id `after`. `only` limits it to those with these ids.
+pub fn page(conn: &mut Connection, only: Option<&[String]>, after: &str, limit: i64) -> Result<Vec<Office>> {
+    let mut rows = offices::table.select(Office::as_select()).into_boxed::<MultiBackend>();
+    if let Some(ids) = only {
+        rows = rows.filter(offices::id.eq_any(ids));
+    }
+    Ok(rows.filter(offices::id.gt(after)).order(offices::id).limit(limit).load(conn)?)
+}
+
+/// Updates name, address and district, unless the office was changed since `office.version`. Returns whether it was updated.
+pub fn update(conn: &mut Connection, office: &Office) -> Result<bool> {
+    let row = offices::table.find(&office.id).filter(offices::version.eq(office.version));
+    let change = (
+        offices::name.eq(&office.name),
+        offices::address.eq(&office.address),
+        offices::district_id.eq(&office.district_id),
+        offices::version.eq(plus_one(offices::version)),
+    );
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}
+
+/// The office itself if it is a street office, or else those of the district.
+pub fn list_streets(conn: &mut Connection, id: &str) -> Result<Vec<Office>> {
+    let rows = offices::table.filter(offices::id.eq(id).or(offices::district_id.eq(id)));
+    Ok(rows.filter(offices::kind.eq(OfficeKind::Street)).select(Office::as_select()).load(conn)?)
+}
+
+pub fn count_communities(conn: &mut Connection, streets: &[String]) -> Result<i64> {
+    Ok(communities::table.filter(communities::office_id.eq_any(streets)).count().get_result(conn)?)
+}
+
+/// The offices on whose staff an account is.
+pub fn list_by_account(conn: &mut Connection, account: &str) -> Result<Vec<Office>> {
+    let own = office_staff::table.filter(office_staff::account_id.eq(account)).select(office_staff::office_id);
+    Ok(offices::table.filter(offices::id.eq_any(own)).order(offices::id).select(Office::as_select()).load(conn)?)
+}
+
+/// The ids of the offices on whose staff an account is, and of the street offices of its districts.
+pub fn list_supervised(conn: &mut Connection, account: &str) -> Result<Vec<String>> {
+    let own = office_staff::table.filter(office_staff::account_id.eq(account)).select(office_staff::office_id);
+    let mut ids: Vec<String> = own.load(conn)?;
+    if !ids.is_empty() {
+        let streets = offices::table.filter(offices::district_id.eq_any(&ids)).select(offices::id).load::<String>(conn)?;
+        ids.extend(streets);
+    }
+    Ok(ids)
+}
+
+/// Returns `StoreError::Duplicate` if the account is already on the office's staff.
+pub fn add_staff(conn: &mut Connection, office: &str, account: &str, now: Millis) -> Result<()> {
+    let row = (office_staff::office_id.eq(office), office_staff::account_id.eq(account), office_staff::granted_at.eq(now));
+    diesel::insert_into(office_staff::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+/// A page of an office's staff, ordered by id.
+pub fn staff_page(conn: &mut Connection, office: &str, after: &str, limit: i64) -> Result<Vec<OfficeAccount>> {
+    let staff = office_staff::table.filter(office_staff::office_id.eq(office)).select(office_staff::account_id);
+    let rows = accounts::table.filter(accounts::id.eq_any(staff)).filter(accounts::id.gt(after));
+    Ok(rows.order(accounts::id).limit(limit).select((accounts::id, accounts::login, accounts::name)).load(conn)?)
+}
+
+/// Returns whether the account was on the office's staff.
+pub fn remove_staff(conn: &mut Connection, office: &str, account: &str) -> Result<bool> {
+    Ok(diesel::delete(office_staff::table.find((office, account))).execute(conn)? == 1)
+}

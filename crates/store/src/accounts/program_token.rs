@@ -1,0 +1,62 @@
+//! Tokens with which programs sign in.
+
+use crate::base::prelude::*;
+use crate::base::schema::program_tokens::{self, dsl};
+use crate::{Connection, Millis, Result};
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = program_tokens, treat_none_as_default_value = false)]
+pub struct ProgramToken {
+    /// UUIDv7.
+    pub id: String,
+    pub account_id: String,
+    /// SHA-256 of the token, hexadecimal.
+    pub digest: String,
+    /// Which program has it.
+    pub name: String,
+    pub created_at: Millis,
+    /// When a program last signed in with it.
+    pub used_at: Option<Millis>,
+    pub revoked_at: Option<Millis>,
+}
+
+pub fn add(conn: &mut Connection, token: &ProgramToken) -> Result<()> {
+    diesel::insert_into(program_tokens::table).values(token).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<ProgramToken>> {
+    Ok(program_tokens::table.find(id).select(ProgramToken::as_select()).first(conn).optional()?)
+}
+
+pub fn by_digest(conn: &mut Connection, digest: &str) -> Result<Option<ProgramToken>> {
+    Ok(program_tokens::table.filter(dsl::digest.eq(digest)).select(ProgramToken::as_select()).first(conn).optional()?)
+}
+
+/// Up to `limit` valid tokens with an id greater than `after`, ordered by id: those of one account, or all.
+pub fn page(conn: &mut Connection, account: Option<&str>, after: &str, limit: i64) -> Result<Vec<ProgramToken>> {
+    let rows = program_tokens::table.filter(dsl::id.gt(after)).filter(dsl::revoked_at.is_null());
+    let rows = rows.order(dsl::id).limit(limit).select(ProgramToken::as_select());
+    Ok(match account {
+        Some(account) => rows.filter(dsl::account_id.eq(account)).load(conn)?,
+        None => rows.load(conn)?,
+    })
+}
+
+/// Returns false if the token is revoked. Locks the row, so that a revocation also finds the session that is opened now.
+pub fn mark_used(conn: &mut Connection, id: &str, now: Millis) -> Result<bool> {
+    let row = program_tokens::table.find(id).filter(dsl::revoked_at.is_null());
+    Ok(diesel::update(row).set(dsl::used_at.eq(now)).execute(conn)? == 1)
+}
+
+/// Returns false if the token was revoked already.
+pub fn revoke(conn: &mut Connection, id: &str, now: Millis) -> Result<bool> {
+    let row = program_tokens::table.find(id).filter(dsl::revoked_at.is_null());
+    Ok(diesel::update(row).set(dsl::revoked_at.eq(now)).execute(conn)? == 1)
+}
+
+pub fn revoke_all(conn: &mut Connection, account: &str, now: Millis) -> Result<()> {
+    let rows = program_tokens::table.filter(dsl::account_id.eq(account)).filter(dsl::revoked_at.is_null());
+    diesel::update(rows).set(dsl::revoked_at.eq(now)).execute(conn)?;
+    Ok(())
+}

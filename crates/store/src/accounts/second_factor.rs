@@ -1,0 +1,20 @@
+//! Whether staff give a code when they sign in. The table has a row while they do.
+
+use crate::base::prelude::*;
+use crate::base::schema::second_factor::{self, dsl};
+use crate::{Connection, Millis, Result};
+
+pub fn is_on(conn: &mut Connection) -> Result<bool> {
+    Ok(second_factor::table.count().get_result::<i64>(conn)? > 0)
+}
+
+/// Returns `StoreError::Duplicate` if it is on already.
+pub fn turn_on(conn: &mut Connection, now: Millis) -> Result<()> {
+    diesel::insert_into(second_factor::table).values((dsl::id.eq("sms"), dsl::turned_on_at.eq(now))).execute(conn)?;
+    Ok(())
+}
+
+pub fn turn_off(conn: &mut Connection) -> Result<()> {
+    diesel::delete(second_factor::table).execute(conn)?;
+    Ok(())
+}

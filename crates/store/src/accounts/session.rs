@@ -1,0 +1,116 @@
+//! Staff sessions and their refresh tokens.
+
+use crate::base::prelude::*;
+use crate::base::schema::{refresh_tokens, sessions};
+use crate::{Connection, Millis, Result, column_enum};
+
+column_enum! {
+    /// Why a session ended before it expired.
+    pub enum SessionEndReason { SignedOut, TokenReused, PasswordChanged }
+}
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = sessions, treat_none_as_default_value = false)]
+pub struct Session {
+    /// UUIDv7.
+    pub id: String,
+    pub account_id: String,
+    /// When it began.
+    pub created_at: Millis,
+    /// When the session expires. Refreshing it does not extend this time.
+    pub expires_at: Millis,
+    /// Why the session ended before it expired.
+    pub ended: Option<SessionEndReason>,
+    /// The id of the known browser or of the program's token with which it was opened.
+    pub credential_id: Option<String>,
+}
+
+/// A single-use refresh token, with which a session gets a new access token.
+#[derive(Insertable)]
+#[diesel(table_name = refresh_tokens, treat_none_as_default_value = false)]
+pub struct RefreshToken {
+    /// SHA-256 of the token, hexadecimal.
+    pub digest: String,
+    pub session_id: String,
+    pub expires_at: Millis,
+}
+
+pub fn add(conn: &mut Connection, session: &Session) -> Result<()> {
+    diesel::insert_into(sessions::table).values(session).execute(conn)?;
+    Ok(())
+}
+
+pub fn add_token(conn: &mut Connection, token: &RefreshToken) -> Result<()> {
+    diesel::insert_into(refresh_tokens::table).values(token).execute(conn)?;
+    Ok(())
+}
+
+/// Marks a token as used and returns its session's id. If calls run concurrently, only one gets the id.
+pub fn consume_token(conn: &mut Connection, digest: &str, now: Millis) -> Result<Option<String>> {
+    let row =
+        refresh_tokens::table.find(digest).filter(refresh_tokens::used_at.is_null()).filter(refresh_tokens::expires_at.gt(now));
+    let update = diesel::update(row).set(refresh_tokens::used_at.eq(now)).returning(refresh_tokens::session_id);
+    Ok(update.get_result(conn).optional()?)
+}
+
+/// Returns the id of the session that a refresh token belongs to, and the time when the token expires.
+pub fn find_session_and_expiry(conn: &mut Connection, digest: &str) -> Result<Option<(String, Millis)>> {
+    let row = refresh_tokens::table.find(digest).select((refresh_tokens::session_id, refresh_tokens::expires_at));
+    Ok(row.first(conn).optional()?)
+}
+
+/// Finds the session id for a refresh token that was already used.
+pub fn id_by_used_token(conn: &mut Connection, digest: &str) -> Result<Option<String>> {
+    let row = refresh_tokens::table.find(digest).filter(refresh_tokens::used_at.is_not_null());
+    Ok(row.select(refresh_tokens::session_id).first(conn).optional()?)
+}
+
+pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Session>> {
+    Ok(sessions::table.find(id).select(Session::as_select()).first(conn).optional()?)
+}
+
+/// Ends a session. Returns false if it had ended already.
+pub fn end(conn: &mut Connection, id: &str, reason: SessionEndReason) -> Result<bool> {
+    let row = sessions::table.find(id).filter(sessions::ended.is_null());
+    Ok(diesel::update(row).set(sessions::ended.eq(reason)).execute(conn)? == 1)
+}
+
+/// Ends all sessions of an account, except the one with the given id.
+pub fn end_all_except(conn: &mut Connection, account: &str, except_id: &str, reason: SessionEndReason) -> Result<()> {
+    let rows = sessions::table
+        .filter(sessions::account_id.eq(account))
+        .filter(sessions::id.ne(except_id))
+        .filter(sessions::ended.is_null());
+    diesel::update(rows).set(sessions::ended.eq(reason)).execute(conn)?;
+    Ok(())
+}
+
+/// Ends the sessions of an account that were opened with this token.
+pub fn end_by_credential(conn: &mut Connection, account: &str, credential: &str) -> Result<()> {
+    let rows = sessions::table
+        .filter(sessions::account_id.eq(account))
+        .filter(sessions::credential_id.eq(credential))
+        .filter(sessions::ended.is_null());
+    diesel::update(rows).set(sessions::ended.eq(SessionEndReason::SignedOut)).execute(conn)?;
+    Ok(())
+}
+
+/// Counts the sessions of an account that can still be refreshed, except the one with the given id.
+pub fn count_others(conn: &mut Connection, account: &str, except_id: &str, now: Millis) -> Result<i64> {
+    let open = sessions::table
+        .filter(sessions::account_id.eq(account))
+        .filter(sessions::id.ne(except_id))
+        .filter(sessions::ended.is_null());
+    // A session has one unused token.
+    let tokens = refresh_tokens::table.filter(refresh_tokens::used_at.is_null()).filter(refresh_tokens::expires_at.gt(now));
+    Ok(tokens.filter(refresh_tokens::session_id.eq_any(open.select(sessions::id))).count().get_result(conn)?)
+}
+
+/// Deletes expired sessions with their tokens.
+pub fn delete_expired(conn: &mut Connection, now: Millis) -> Result<()> {
+    let expired = sessions::table.filter(sessions::expires_at.lt(now));
+    let is_session_expired = refresh_tokens::session_id.eq_any(expired.select(sessions::id));
+    diesel::delete(refresh_tokens::table.filter(is_session_expired)).execute(conn)?;
+    diesel::delete(expired).execute(conn)?;
+    Ok(())
+}

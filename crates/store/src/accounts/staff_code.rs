@@ -1,0 +1,54 @@
+//! One-time codes of staff accounts. They are apart from the owners' codes, which each belong to an estate.
+
+use crate::base::prelude::*;
+use crate::base::schema::code_limits;
+use crate::base::schema::staff_codes::{self, dsl};
+use crate::{Connection, Millis, Result, column_plus, plus_one};
+
+/// Both digests are computed with a secret key.
+#[derive(Insertable)]
+#[diesel(table_name = staff_codes, treat_none_as_default_value = false)]
+pub struct StaffCode {
+    /// UUIDv7.
+    pub id: String,
+    /// Digest of the account, and of the phone that got the code.
+    pub recipient_digest: String,
+    pub digest: String,
+    /// Number of attempts to enter the code.
+    pub attempts: i64,
+    pub expires_at: Millis,
+}
+
+pub fn add(conn: &mut Connection, code: &StaffCode) -> Result<()> {
+    diesel::insert_into(staff_codes::table).values(code).execute(conn)?;
+    Ok(())
+}
+
+/// Counts an attempt at each of a recipient's codes that has attempts left, and returns their ids and digests.
+pub fn increment_attempts(conn: &mut Connection, recipient: &str, now: Millis, max: i64) -> Result<Vec<(String, String)>> {
+    let rows = staff_codes::table.filter(dsl::recipient_digest.eq(recipient)).filter(dsl::expires_at.gt(now));
+    let update = diesel::update(rows.filter(dsl::attempts.lt(max))).set(dsl::attempts.eq(plus_one(dsl::attempts)));
+    Ok(update.returning((dsl::id, dsl::digest)).load(conn)?)
+}
+
+/// Returns whether there was such a code.
+pub fn delete(conn: &mut Connection, id: &str) -> Result<bool> {
+    Ok(diesel::delete(staff_codes::table.find(id)).execute(conn)? == 1)
+}
+
+/// Deletes a code that nobody has tried yet. Returns whether there was one.
+pub fn delete_untried(conn: &mut Connection, id: &str) -> Result<bool> {
+    Ok(diesel::delete(staff_codes::table.find(id).filter(dsl::attempts.eq(0))).execute(conn)? == 1)
+}
+
+pub fn delete_expired(conn: &mut Connection, now: Millis) -> Result<()> {
+    diesel::delete(staff_codes::table.filter(dsl::expires_at.lt(now))).execute(conn)?;
+    Ok(())
+}
+
+/// Takes one use off the rate limit for `key`.
+pub fn refund_rate_limit(conn: &mut Connection, key: &str) -> Result<()> {
+    let row = code_limits::table.find(key).filter(code_limits::sent.gt(0));
+    diesel::update(row).set(code_limits::sent.eq(column_plus(code_limits::sent, -1))).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,37 @@
+//! Stored replies for `Idempotency-Key`.
+
+use crate::base::prelude::*;
+use crate::base::schema::answers;
+use crate::{Connection, Millis, Result};
+
+/// A response that is stored for an idempotency key.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = answers, treat_none_as_default_value = false)]
+pub struct ReplyRow {
+    /// The account that owns the idempotency key.
+    pub scope: String,
+    /// Digest of the idempotency key that the client chose.
+    pub key: String,
+    /// Digest of method, route and body.
+    pub request_digest: String,
+    /// The sealed reply.
+    pub answer: String,
+    /// When it was sent.
+    pub created_at: Millis,
+}
+
+/// Stores a reply. Returns `StoreError::Duplicate` if a concurrent request with the same key stored one first.
+pub fn add(conn: &mut Connection, reply: &ReplyRow) -> Result<()> {
+    diesel::insert_into(answers::table).values(reply).execute(conn)?;
+    Ok(())
+}
+
+pub fn find(conn: &mut Connection, scope: &str, key: &str) -> Result<Option<ReplyRow>> {
+    Ok(answers::table.find((scope, key)).select(ReplyRow::as_select()).first(conn).optional()?)
+}
+
+/// Deletes replies stored before `cutoff`.
+pub fn delete_expired(conn: &mut Connection, cutoff: Millis) -> Result<()> {
+    diesel::delete(answers::table.filter(answers::created_at.lt(cutoff))).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,51 @@
+//! The limits that an operator has set on the page 系统.
+
+use crate::base::prelude::*;
+use crate::base::schema::budget_limits::{self, dsl};
+use crate::{Connection, Result, column_enum};
+
+/// Stands in place of a community's id in rows about the whole service.
+pub const SERVICE_SCOPE: &str = "service";
+
+column_enum! {
+    /// What a limit applies to.
+    pub enum LimitName {
+        /// The SMS of the whole service in a day.
+        SmsPerDay,
+        /// The SMS of one estate in a day.
+        SmsPerEstate,
+        /// The files of one estate, in MiB.
+        EstateMib,
+        /// The size of the database, in MiB.
+        DatabaseMib,
+    }
+}
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = budget_limits)]
+pub struct StoredLimit {
+    /// A community's id, or [`SERVICE_SCOPE`].
+    pub scope: String,
+    pub name: LimitName,
+    pub amount: i64,
+}
+
+/// The limits of the service and of one community.
+pub fn list_for(conn: &mut Connection, community: &str) -> Result<Vec<StoredLimit>> {
+    let rows = budget_limits::table.filter(dsl::scope.eq(SERVICE_SCOPE).or(dsl::scope.eq(community)));
+    Ok(rows.select(StoredLimit::as_select()).load(conn)?)
+}
+
+/// All limits. They are few, because each was set by hand.
+pub fn list_all(conn: &mut Connection) -> Result<Vec<StoredLimit>> {
+    Ok(budget_limits::table.select(StoredLimit::as_select()).load(conn)?)
+}
+
+/// Sets a limit, or with `None` removes it.
+pub fn set(conn: &mut Connection, scope: &str, name: LimitName, amount: Option<i64>) -> Result<()> {
+    diesel::delete(budget_limits::table.filter(dsl::scope.eq(scope)).filter(dsl::name.eq(name))).execute(conn)?;
+    if let Some(amount) = amount {
+        diesel::insert_into(budget_limits::table).values(StoredLimit { scope: scope.to_owned(), name, amount }).execute(conn)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,22 @@
+//! What all queries use: connections, the schema, migrations and column types.
+
+pub mod budget_limit;
+pub mod clock;
+pub(super) mod connection;
+pub(super) mod copy;
+pub mod disk;
+pub(super) mod error;
+pub mod file;
+pub(super) mod guards;
+pub mod identity;
+pub(super) mod migrate;
+pub(super) mod pool;
+pub(super) mod postgres;
+pub(super) mod prelude;
+pub(super) mod schema;
+pub mod search;
+pub mod size;
+pub(super) mod storage;
+pub mod stored_bytes;
+pub(super) mod text;
+pub(super) mod together;

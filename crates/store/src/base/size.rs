@@ -1,0 +1,26 @@
+//! How large a backup of the database will be.
+
+use diesel::sql_types::BigInt;
+
+use crate::base::prelude::*;
+use crate::{Connection, Result};
+
+/// A copy has no free pages.
+const SQLITE_SQL: &str =
+    "SELECT (page_count - freelist_count) * page_size AS bytes FROM pragma_page_count, pragma_freelist_count, pragma_page_size";
+/// A dump has no indexes, and is compressed. Most of it is sealed data in base64, which shrink to three quarters.
+const POSTGRES_SQL: &str =
+    "SELECT CAST(coalesce(sum(pg_table_size(relid)), 0) * 3 / 4 AS BIGINT) AS bytes FROM pg_stat_user_tables";
+
+#[derive(QueryableByName)]
+struct Size {
+    #[diesel(sql_type = BigInt)]
+    bytes: i64,
+}
+
+/// Estimates the size of a backup in bytes, without reading the rows.
+pub fn estimate_backup_bytes(conn: &mut Connection) -> Result<u64> {
+    let sql = if matches!(conn, Connection::Sqlite(_)) { SQLITE_SQL } else { POSTGRES_SQL };
+    let size: Size = diesel::sql_query(sql).get_result(conn)?;
+    Ok(size.bytes.unsigned_abs())
+}

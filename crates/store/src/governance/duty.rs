@@ -1,0 +1,122 @@
+//! Queries for the facts from which duties follow. Each query covers many estates at once.
+
+use diesel::dsl::{max, min};
+use yepiao_assembly::board::EntryKind;
+use yepiao_assembly::course::Phase;
+
+use crate::base::file::OwnerKind;
+use crate::base::prelude::*;
+use crate::base::schema::{board_entries, company_staff, files, meetings, named_lists, poll_origins, polls, results};
+use crate::governance::board::BoardEntryRow;
+use crate::governance::meeting::MeetingState;
+use crate::governance::named_list::{ListRow, StoredListState};
+use crate::{Connection, Millis, Result};
+
+const ABOUT_COMPANY: &str = r#"%"subject":"property_company"%"#;
+const ABOUT_RULES: [&str; 2] = [r#"%"subject":"rules_of_procedure"%"#, r#"%"subject":"management_rules"%"#];
+
+/// A poll without its rules and its course.
+#[derive(Queryable)]
+pub struct PollItemsRow {
+    pub community_id: String,
+    pub id: String,
+    pub state: Phase,
+    pub public_since: Option<Millis>,
+    /// The questions, as JSON.
+    pub items: String,
+}
+
+/// A meeting without its minutes.
+#[derive(Queryable)]
+pub struct MeetingPlanRow {
+    pub community_id: String,
+    pub id: String,
+    pub state: MeetingState,
+    pub day: String,
+    /// Time, place and agenda, as JSON.
+    pub plan: String,
+}
+
+/// The polls that are not cancelled, oldest first. A filed poll is left out if it was created before `filed_since`, unless it is
+/// about the property company.
+pub fn list_polls(conn: &mut Connection, communities: &[&str], filed_since: Millis) -> Result<Vec<PollItemsRow>> {
+    let rows = polls::table
+        .filter(polls::community_id.eq_any(communities))
+        .filter(polls::state.ne(Phase::Cancelled))
+        .filter(polls::state.ne(Phase::Filed).or(polls::created_at.ge(filed_since)).or(polls::items.like(ABOUT_COMPANY)));
+    let mut rows: Vec<PollItemsRow> =
+        rows.select((polls::community_id, polls::id, polls::state, polls::public_since, polls::items)).load(conn)?;
+    rows.sort_by(|one, other| one.id.cmp(&other.id));
+    Ok(rows)
+}
+
+/// The polls with a question on the estate's rules whose result is final.
+pub fn list_polls_on_rules(conn: &mut Connection, community: &str) -> Result<Vec<PollItemsRow>> {
+    let [procedure, management] = ABOUT_RULES;
+    let rows = polls::table
+        .filter(polls::community_id.eq(community))
+        .filter(polls::state.eq_any([Phase::Final, Phase::Filed]))
+        .filter(polls::items.like(procedure).or(polls::items.like(management)));
+    Ok(rows.select((polls::community_id, polls::id, polls::state, polls::public_since, polls::items)).load(conn)?)
+}
+
+/// The ids of the petitions that are answered by a poll which is neither a draft nor cancelled.
+pub fn list_answered_petitions(conn: &mut Connection, community: &str) -> Result<Vec<Option<String>>> {
+    let rows = polls::table
+        .inner_join(poll_origins::table.on(poll_origins::poll_id.eq(polls::id)))
+        .filter(polls::community_id.eq(community))
+        .filter(polls::state.ne_all([Phase::Draft, Phase::Cancelled]));
+    Ok(rows.select(poll_origins::petition_id).load(conn)?)
+}
+
+/// The id, the time of the count and the certificate of each of these polls that is counted.
+pub fn list_certificates(conn: &mut Connection, polls: &[&str]) -> Result<Vec<(String, Millis, String)>> {
+    let rows = results::table.filter(results::poll_id.eq_any(polls));
+    Ok(rows.select((results::poll_id, results::counted_at, results::certificate)).load(conn)?)
+}
+
+/// Those of these folders of documents that hold a file.
+pub fn list_filled_folders(conn: &mut Connection, folders: &[&str]) -> Result<Vec<String>> {
+    let rows = files::table.filter(files::owner_kind.eq(OwnerKind::PaperSheet)).filter(files::owner_id.eq_any(folders));
+    Ok(rows.select(files::owner_id).load(conn)?)
+}
+
+/// The published and the closed signed votes about the property company or the estate's rules.
+pub fn list_signed_votes(conn: &mut Connection, communities: &[&str]) -> Result<Vec<ListRow>> {
+    let ([procedure, management], content) = (ABOUT_RULES, named_lists::content);
+    let rows = named_lists::table
+        .filter(named_lists::community_id.eq_any(communities))
+        .filter(named_lists::state.eq_any([StoredListState::Published, StoredListState::Closed]))
+        .filter(content.like(ABOUT_COMPANY).or(content.like(procedure)).or(content.like(management)));
+    Ok(rows.select(ListRow::as_select()).load(conn)?)
+}
+
+pub fn list_meetings(conn: &mut Connection, communities: &[&str], terms: &[&str]) -> Result<Vec<MeetingPlanRow>> {
+    let rows = meetings::table.filter(meetings::community_id.eq_any(communities)).filter(meetings::term_id.eq_any(terms));
+    Ok(rows.select((meetings::community_id, meetings::id, meetings::state, meetings::day, meetings::plan)).load(conn)?)
+}
+
+/// The contracts of the company, the accounts and the entries about the fund, each with its content as JSON.
+pub fn list_entries(conn: &mut Connection, communities: &[&str]) -> Result<Vec<(BoardEntryRow, Option<String>)>> {
+    let rows = board_entries::table.filter(board_entries::community_id.eq_any(communities)).filter(board_entries::kind.eq_any([
+        EntryKind::ServiceContract,
+        EntryKind::Accounts,
+        EntryKind::Fund,
+    ]));
+    Ok(rows.select((BoardEntryRow::as_select(), board_entries::content)).load(conn)?)
+}
+
+/// When each community last posted its rules on the board.
+pub fn list_rules_postings(conn: &mut Connection, communities: &[&str]) -> Result<Vec<(String, Option<Millis>)>> {
+    let rows = board_entries::table
+        .filter(board_entries::community_id.eq_any(communities))
+        .filter(board_entries::kind.eq(EntryKind::Rules))
+        .group_by(board_entries::community_id);
+    Ok(rows.select((board_entries::community_id, max(board_entries::posted_at))).load(conn)?)
+}
+
+/// When each community's oldest account of the property company was admitted.
+pub fn list_company_admissions(conn: &mut Connection, communities: &[&str]) -> Result<Vec<(String, Option<Millis>)>> {
+    let rows = company_staff::table.filter(company_staff::community_id.eq_any(communities)).group_by(company_staff::community_id);
+    Ok(rows.select((company_staff::community_id, min(company_staff::granted_at))).load(conn)?)
+}

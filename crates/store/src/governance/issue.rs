@@ -1,0 +1,232 @@
+//! An estate's issues (议事厅), and the objections to its named lists.
+
+use diesel::dsl::{count_star, max, min};
+
+use crate::base::prelude::*;
+use crate::base::schema::{files, issues};
+use crate::upkeep::task::Backlog;
+use crate::{Connection, Millis, Result, column_enum, load_where_in, plus_one};
+
+column_enum! {
+    pub enum IssueState {
+        /// Waiting to be accepted (等待受理). The staff have not written a summary yet.
+        New,
+        /// In progress (办理中). The issue has a summary and a responsible party.
+        Open,
+        /// Closed (已办结). For an objection to a list, this means answered (已答复).
+        Closed,
+    }
+}
+
+column_enum! {
+    /// The party that is responsible for an issue.
+    pub enum Party {
+        /// The local branch of the Communist Party (党支部).
+        #[allow(clippy::enum_variant_names, reason = "this party is the Communist Party")]
+        PartyBranch,
+        /// The residents' committee (居委会).
+        ResidentsCommittee,
+        /// The owners' committee (业委会).
+        OwnersCommittee,
+        /// The property company (物业).
+        PropertyCompany,
+    }
+}
+
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = issues, treat_none_as_default_value = false)]
+pub struct Issue {
+    /// UUIDv7.
+    pub id: String,
+    pub community_id: String,
+    /// The id of the named list, if the issue is an objection to one.
+    pub list_id: Option<String>,
+    /// The issue's number. Each community counts from 1, in order of arrival.
+    pub number: i64,
+    /// Row version, incremented on every update by the staff and every addition.
+    pub version: i64,
+    /// When the issue was submitted.
+    pub at: Millis,
+    /// The reporter's masked name, such as `王**`.
+    pub masked_name: String,
+    /// The reporter's name, room and contact, as encrypted JSON.
+    pub person: String,
+    /// The reporter's text, encrypted.
+    pub text: String,
+    /// SHA-256 of the secret that lets the reporter add photos, hexadecimal.
+    pub secret_digest: String,
+    pub state: IssueState,
+    pub party: Option<Party>,
+    /// The deadline for the answer, as `YYYY-MM-DD`.
+    pub due: String,
+    /// A summary that can be published.
+    pub summary: Option<String>,
+    /// The replies, the links and the details that the reporter shares with the property company, as JSON.
+    pub handling: String,
+    /// When `person`, `text` and the photos will be erased. `None` after the erasure.
+    pub erase_at: Option<Millis>,
+}
+
+/// Selects which of a community's issues a query reads.
+#[derive(Debug, Clone, Copy)]
+pub enum IssueScope<'s> {
+    /// Issues and objections to lists.
+    All,
+    /// Issues, without objections to lists.
+    Estate,
+    /// The objections to this list.
+    List(&'s str),
+    /// The issues that are assigned to this party.
+    Party(Party),
+}
+
+/// The number for a new issue. The community must be locked.
+pub fn next_number(conn: &mut Connection, community: &str) -> Result<i64> {
+    let last_number: Option<i64> =
+        issues::table.filter(issues::community_id.eq(community)).select(max(issues::number)).first(conn)?;
+    Ok(last_number.unwrap_or(0).max(super::number_floor::last_issue(conn, community)?).saturating_add(1))
+}
+
+pub fn add(conn: &mut Connection, issue: &Issue) -> Result<()> {
+    diesel::insert_into(issues::table).values(issue).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<Issue>> {
+    let row = issues::table.find(id).filter(issues::community_id.eq(community));
+    Ok(row.select(Issue::as_select()).first(conn).optional()?)
+}
+
+pub fn list_by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Issue>> {
+    Ok(load_where_in!(conn, issues::table.select(Issue::as_select()), issues::id, ids))
+}
+
+pub fn by_number(conn: &mut Connection, community: &str, number: i64) -> Result<Option<Issue>> {
+    let row = issues::table.filter(issues::community_id.eq(community)).filter(issues::number.eq(number));
+    Ok(row.select(Issue::as_select()).first(conn).optional()?)
+}
+
+/// Up to `limit` issues in one of these states with a number below `before`, newest first.
+pub fn page(
+    conn: &mut Connection,
+    community: &str,
+    (scope, states): (IssueScope<'_>, &[IssueState]),
+    before: i64,
+    limit: i64,
+) -> Result<Vec<Issue>> {
+    let states: Vec<&str> = states.iter().map(|state| state.as_str()).collect();
+    let rows = issues::table
+        .filter(issues::community_id.eq(community))
+        .filter(issues::state.eq_any(states))
+        .filter(issues::number.lt(before))
+        .order(issues::number.desc())
+        .limit(limit)
+        .select(Issue::as_select());
+    Ok(match scope {
+        IssueScope::All => rows.load(conn)?,
+        IssueScope::Estate => rows.filter(issues::list_id.is_null()).load(conn)?,
+        IssueScope::List(list) => rows.filter(issues::list_id.eq(list)).load(conn)?,
+        IssueScope::Party(party) => rows.filter(issues::party.eq(party.as_str())).load(conn)?,
+    })
+}
+
+/// Returns the number of issues in this state, and the arrival time of the oldest.
+pub fn load_backlog(conn: &mut Connection, community: &str, scope: IssueScope<'_>, state: IssueState) -> Result<Backlog> {
+    let rows = issues::table.filter(issues::community_id.eq(community)).filter(issues::state.eq(state));
+    let figures = (count_star(), min(issues::at));
+    Ok(match scope {
+        IssueScope::All => rows.select(figures).first(conn)?,
+        IssueScope::Estate => rows.filter(issues::list_id.is_null()).select(figures).first(conn)?,
+        IssueScope::List(list) => rows.filter(issues::list_id.eq(list)).select(figures).first(conn)?,
+        IssueScope::Party(party) => rows.filter(issues::party.eq(party.as_str())).select(figures).first(conn)?,
+    })
+}
+
+/// Counts the issues that were due before `today`. An objection that the staff have accepted is never overdue, even if it is
+/// unresolved.
+pub fn load_overdue_backlog(conn: &mut Connection, community: &str, today: &str) -> Result<Backlog> {
+    let rows = issues::table
+        .filter(issues::community_id.eq(community))
+        .filter(issues::due.lt(today))
+        .filter(issues::state.eq(IssueState::New).or(issues::state.eq(IssueState::Open).and(issues::list_id.is_null())));
+    Ok(rows.select((count_star(), min(issues::at))).first(conn)?)
+}
+
+/// The newest issues with this masked name that the staff have not accepted yet.
+pub fn list_newest_waiting(conn: &mut Connection, community: &str, masked_name: &str, limit: i64) -> Result<Vec<Issue>> {
+    let rows = issues::table.filter(issues::community_id.eq(community)).filter(issues::state.eq(IssueState::New));
+    let rows = rows.filter(issues::masked_name.eq(masked_name)).order(issues::number.desc());
+    Ok(rows.limit(limit).select(Issue::as_select()).load(conn)?)
+}
+
+/// The size in bytes of each photo that belongs to an issue which the staff have not accepted yet.
+pub fn list_waiting_photo_sizes(conn: &mut Connection, community: &str) -> Result<Vec<i64>> {
+    let waiting_issues = issues::table.filter(issues::community_id.eq(community)).filter(issues::state.eq(IssueState::New));
+    let rows =
+        files::table.filter(files::community_id.eq(community)).filter(files::owner_id.eq_any(waiting_issues.select(issues::id)));
+    Ok(rows.select(files::bytes).load(conn)?)
+}
+
+/// Saves the columns that the staff can change, and increments the version. The community must be locked.
+pub fn save(conn: &mut Connection, issue: &Issue) -> Result<()> {
+    let change = (
+        issues::state.eq(issue.state),
+        issues::party.eq(&issue.party),
+        issues::due.eq(&issue.due),
+        issues::summary.eq(&issue.summary),
+        issues::handling.eq(&issue.handling),
+        issues::erase_at.eq(issue.erase_at),
+        issues::version.eq(plus_one(issues::version)),
+    );
+    diesel::update(issues::table.find(&issue.id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// Saves the columns that the reporter can change, and increments the version. The community must be locked.
+pub fn save_addition(conn: &mut Connection, issue: &Issue) -> Result<()> {
+    let change = (
+        issues::text.eq(&issue.text),
+        issues::state.eq(issue.state),
+        issues::handling.eq(&issue.handling),
+        issues::erase_at.eq(issue.erase_at),
+        issues::version.eq(plus_one(issues::version)),
+    );
+    diesel::update(issues::table.find(&issue.id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// The number of withdrawn objections to a list.
+pub fn count_withdrawn(conn: &mut Connection, community: &str, list: &str) -> Result<i64> {
+    let rows = issues::table.filter(issues::community_id.eq(community)).filter(issues::list_id.eq(list));
+    // No reply can match, because its quotation marks are escaped.
+    Ok(rows.filter(issues::handling.like("%\"withdrawn\":%")).count().get_result(conn)?)
+}
+
+pub fn set_secret_digest(conn: &mut Connection, id: &str, digest: &str) -> Result<()> {
+    diesel::update(issues::table.find(id)).set(issues::secret_digest.eq(digest)).execute(conn)?;
+    Ok(())
+}
+
+/// The id and erasure time of each issue whose personal data are due for erasure by `cutoff`, earliest first.
+pub fn list_expiring(conn: &mut Connection, community: &str, cutoff: Millis) -> Result<Vec<(String, Millis)>> {
+    let rows = issues::table.filter(issues::community_id.eq(community)).filter(issues::erase_at.le(cutoff));
+    Ok(rows.order(issues::erase_at).select((issues::id, issues::erase_at.assume_not_null())).load(conn)?)
+}
+
+pub fn postpone_erasure(conn: &mut Connection, id: &str, until: Millis) -> Result<()> {
+    diesel::update(issues::table.find(id)).set(issues::erase_at.eq(until)).execute(conn)?;
+    Ok(())
+}
+
+/// Erases the reporter's details and text by overwriting them with the given encrypted values.
+pub fn erase(conn: &mut Connection, id: &str, person: &str, text: &str) -> Result<()> {
+    let change = (
+        issues::person.eq(person),
+        issues::text.eq(text),
+        issues::masked_name.eq("**"),
+        issues::secret_digest.eq(""),
+        issues::erase_at.eq(None::<Millis>),
+    );
+    diesel::update(issues::table.find(id)).set(change).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,51 @@
+//! The signed ends of named lists, and what the restores left of lists that were running.
+
+use crate::base::prelude::*;
+use crate::base::schema::{list_ends, list_restores};
+use crate::{Connection, Result};
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = list_ends, treat_none_as_default_value = false)]
+pub struct EndRow {
+    /// The list's id.
+    pub id: String,
+    /// Leaf 0, as JSON.
+    pub opening: String,
+    /// The hash of each line by its number, as JSON.
+    pub hashes: String,
+    pub note: String,
+    /// The board's entry that names this end.
+    pub entry_id: Option<String>,
+}
+
+pub fn add(conn: &mut Connection, end: &EndRow) -> Result<()> {
+    diesel::insert_into(list_ends::table).values(end).execute(conn)?;
+    Ok(())
+}
+
+pub fn find(conn: &mut Connection, list: &str) -> Result<Option<EndRow>> {
+    Ok(list_ends::table.find(list).select(EndRow::as_select()).first(conn).optional()?)
+}
+
+pub fn set_entry(conn: &mut Connection, list: &str, entry: &str) -> Result<()> {
+    diesel::update(list_ends::table.find(list)).set(list_ends::entry_id.eq(entry)).execute(conn)?;
+    Ok(())
+}
+
+/// Notes the last line of every running list and petition, and of every draft, which may have been published after the backup.
+/// The boards' numbers must have jumped already.
+pub(crate) fn add_restores(conn: &mut Connection) -> Result<()> {
+    let insert = "INSERT INTO list_restores (list_id, next_number, kept) \
+         SELECT named_lists.id, number_floors.last_entry + 1, \
+             coalesce((SELECT max(number) FROM list_lines WHERE list_lines.list_id = named_lists.id), 0) \
+         FROM named_lists JOIN number_floors ON number_floors.community_id = named_lists.community_id \
+         WHERE named_lists.state IN ('draft', 'published')";
+    diesel::sql_query(insert).execute(conn)?;
+    Ok(())
+}
+
+/// For each restore while the list ran, oldest first: the number of the board's mark, and that of the last line that was kept.
+pub fn list_restores(conn: &mut Connection, list: &str) -> Result<Vec<(i64, i64)>> {
+    let rows = list_restores::table.filter(list_restores::list_id.eq(list)).order(list_restores::next_number);
+    Ok(rows.select((list_restores::next_number, list_restores::kept)).load(conn)?)
+}

@@ -1,0 +1,36 @@
+//! The split of a signed vote's cost between the flats that pay.
+
+use crate::base::prelude::*;
+use crate::base::schema::list_shares;
+use crate::{Connection, Result};
+
+/// The cost shares of one named list.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = list_shares, treat_none_as_default_value = false)]
+pub struct ListShares {
+    /// The list's id.
+    pub id: String,
+    pub summary: String,
+    pub payers: Option<String>,
+}
+
+pub fn find(conn: &mut Connection, list: &str) -> Result<Option<ListShares>> {
+    Ok(list_shares::table.find(list).select(ListShares::as_select()).first(conn).optional()?)
+}
+
+/// Leaves out the payers, who can take megabytes.
+pub fn find_summary(conn: &mut Connection, list: &str) -> Result<Option<String>> {
+    Ok(list_shares::table.find(list).select(list_shares::summary).first(conn).optional()?)
+}
+
+/// Replaces a list's cost shares. The list must be locked.
+pub fn replace(conn: &mut Connection, shares: &ListShares) -> Result<()> {
+    diesel::delete(list_shares::table.find(&shares.id)).execute(conn)?;
+    diesel::insert_into(list_shares::table).values(shares).execute(conn)?;
+    Ok(())
+}
+
+pub fn erase_payers(conn: &mut Connection, list: &str) -> Result<()> {
+    diesel::update(list_shares::table.find(list)).set(list_shares::payers.eq(None::<String>)).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,91 @@
+//! The meetings of owners' committees.
+
+use crate::base::prelude::*;
+use crate::base::schema::meetings;
+use crate::{Connection, Millis, Result, column_enum};
+
+column_enum! {
+    pub enum MeetingState {
+        Draft,
+        /// The agenda is posted on the board.
+        Called,
+        /// The minutes are entered, and can still be corrected.
+        Held,
+        /// The resolutions are posted on the board.
+        Posted,
+        Cancelled,
+    }
+}
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = meetings, treat_none_as_default_value = false)]
+pub struct MeetingRow {
+    /// UUIDv7.
+    pub id: String,
+    pub community_id: String,
+    pub term_id: String,
+    pub version: i64,
+    pub state: MeetingState,
+    /// The date of the meeting, as `YYYY-MM-DD`.
+    pub day: String,
+    /// Time, place and agenda, as JSON.
+    pub plan: String,
+    /// The minutes, as encrypted JSON.
+    pub minutes: Option<String>,
+    /// The day on which the agenda was posted.
+    pub called_on: Option<String>,
+    pub agenda_entry: Option<String>,
+    /// The id of the board entry that announces the resolutions or the cancellation.
+    pub notice_entry: Option<String>,
+    pub created_at: Millis,
+}
+
+pub fn add(conn: &mut Connection, row: &MeetingRow) -> Result<()> {
+    diesel::insert_into(meetings::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+pub fn find(conn: &mut Connection, community: &str, id: &str) -> Result<Option<MeetingRow>> {
+    let row = meetings::table.find(id).filter(meetings::community_id.eq(community));
+    Ok(row.select(MeetingRow::as_select()).first(conn).optional()?)
+}
+
+/// One page of a community's meetings, latest first. The page starts after the meeting with this day and id.
+pub fn page(conn: &mut Connection, community: &str, (day, id): (&str, &str), limit: i64) -> Result<Vec<MeetingRow>> {
+    let is_earlier = meetings::day.lt(day).or(meetings::day.eq(day).and(meetings::id.lt(id)));
+    let rows = meetings::table.filter(meetings::community_id.eq(community)).filter(is_earlier);
+    Ok(rows.order((meetings::day.desc(), meetings::id.desc())).limit(limit).select(MeetingRow::as_select()).load(conn)?)
+}
+
+pub fn count(conn: &mut Connection, community: &str, term: &str) -> Result<i64> {
+    let rows = meetings::table.filter(meetings::community_id.eq(community)).filter(meetings::term_id.eq(term));
+    Ok(rows.count().get_result(conn)?)
+}
+
+/// The meetings of a term that have minutes and took place after the date `after`.
+pub fn list_held(conn: &mut Connection, community: &str, term: &str, after: &str) -> Result<Vec<MeetingRow>> {
+    let rows = meetings::table.filter(meetings::community_id.eq(community)).filter(meetings::term_id.eq(term));
+    let rows = rows.filter(meetings::minutes.is_not_null()).filter(meetings::day.gt(after));
+    Ok(rows.select(MeetingRow::as_select()).load(conn)?)
+}
+
+/// Saves a changed meeting. The community must be locked.
+pub fn update(conn: &mut Connection, row: &MeetingRow) -> Result<()> {
+    let change = (
+        meetings::version.eq(row.version),
+        meetings::state.eq(row.state),
+        meetings::day.eq(&row.day),
+        meetings::plan.eq(&row.plan),
+        meetings::minutes.eq(&row.minutes),
+        meetings::called_on.eq(&row.called_on),
+        meetings::agenda_entry.eq(&row.agenda_entry),
+        meetings::notice_entry.eq(&row.notice_entry),
+    );
+    diesel::update(meetings::table.find(&row.id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+pub fn remove(conn: &mut Connection, id: &str) -> Result<()> {
+    diesel::delete(meetings::table.find(id)).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,274 @@
+//! Named lists (签名册) with their lines, comments and final tables. A line is one response of one voter, and is never updated.
+
+use diesel::dsl::{count_star, max, min};
+use yepiao_assembly::list::Purpose;
+
+use crate::base::prelude::*;
+use crate::base::schema::{list_comments, list_lines, list_tables, named_lists};
+use crate::upkeep::task::Backlog;
+use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, load_where_in};
+
+column_enum! {
+    /// The state of a list in the database. There is no `Open`: a published list is open from `opens_at`, without any write.
+    pub enum StoredListState { Draft, Published, Closed, Cancelled }
+}
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = named_lists, treat_none_as_default_value = false)]
+pub struct ListRow {
+    /// UUIDv7.
+    pub id: String,
+    pub community_id: String,
+    /// Row version, incremented on every update.
+    pub version: i64,
+    pub purpose: Purpose,
+    pub state: StoredListState,
+    /// Title, text, questions and other settings, as JSON.
+    pub content: String,
+    /// The roll version at the time of publication. After closing, the version that was used for the count.
+    pub roll_id: Option<String>,
+    pub opens_at: Option<Millis>,
+    /// The deadline for responses. A response at exactly this time is too late.
+    pub closes_at: Option<Millis>,
+    /// The staff account that created the list. `None` for a petition, which an owner opens.
+    pub created_by: Option<String>,
+    pub created_at: Millis,
+    pub published_at: Option<Millis>,
+    /// When the list was closed or cancelled.
+    pub ended_at: Option<Millis>,
+    /// The published totals, as JSON.
+    pub figures: Option<String>,
+    pub cancel_reason: Option<String>,
+    /// When late entry ends and the list closes by itself. `None` for a draft and a petition; 0 until the service has first
+    /// seen a list that an older program published.
+    pub entry_ends_at: Option<Millis>,
+}
+
+/// One response of one voter. The evidence column is left out because it is large.
+#[derive(Clone, Queryable, Selectable)]
+#[diesel(table_name = list_lines)]
+pub struct LineRow {
+    pub id: String,
+    pub list_id: String,
+    /// The line's number in its list, from 1, in order of arrival.
+    pub number: i64,
+    /// The voter's key at the time when the line arrived.
+    pub voter: String,
+    /// The voter's names, flats and answers, as encrypted JSON.
+    pub content: String,
+    /// The staff account that entered the line. `None` if an owner or a petition's initiator sent it.
+    pub entered_by: Option<String>,
+    pub signed_at: Millis,
+    pub recorded_at: Millis,
+}
+
+/// A comment on a draft. It has the same id and number as the line that contains its text.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = list_comments, treat_none_as_default_value = false)]
+pub struct CommentRow {
+    pub id: String,
+    pub list_id: String,
+    pub community_id: String,
+    pub number: i64,
+    pub paragraph: Option<i64>,
+    pub created_at: Millis,
+    /// The staff's answer, as JSON.
+    pub answer: Option<String>,
+}
+
+pub fn add(conn: &mut Connection, list: &ListRow) -> Result<()> {
+    diesel::insert_into(named_lists::table).values(list).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<ListRow>> {
+    let row = named_lists::table.find(id).filter(named_lists::community_id.eq(community));
+    Ok(row.select(ListRow::as_select()).first(conn).optional()?)
+}
+
+pub fn list_by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<ListRow>> {
+    Ok(load_where_in!(conn, named_lists::table.select(ListRow::as_select()), named_lists::id, ids))
+}
+
+/// Locks a list until the transaction ends.
+pub fn lock(conn: &mut Connection, community: &str, id: &str) -> Result<()> {
+    let row = named_lists::table.find(id).filter(named_lists::community_id.eq(community));
+    diesel::update(row).set(named_lists::version.eq(named_lists::version)).execute(conn)?;
+    Ok(())
+}
+
+/// All lists of a community, including petitions, newest first.
+pub fn list_by_community(conn: &mut Connection, community: &str) -> Result<Vec<ListRow>> {
+    let rows = named_lists::table.filter(named_lists::community_id.eq(community));
+    Ok(rows.order(named_lists::id.desc()).select(ListRow::as_select()).load(conn)?)
+}
+
+/// Saves all columns that can change. The list must be locked.
+pub fn save(conn: &mut Connection, list: &ListRow) -> Result<()> {
+    let change = (
+        named_lists::version.eq(list.version),
+        named_lists::purpose.eq(list.purpose),
+        named_lists::state.eq(list.state),
+        named_lists::content.eq(&list.content),
+        named_lists::roll_id.eq(&list.roll_id),
+        named_lists::opens_at.eq(list.opens_at),
+        named_lists::closes_at.eq(list.closes_at),
+        named_lists::published_at.eq(list.published_at),
+        named_lists::ended_at.eq(list.ended_at),
+        named_lists::figures.eq(&list.figures),
+        named_lists::cancel_reason.eq(&list.cancel_reason),
+        named_lists::entry_ends_at.eq(list.entry_ends_at),
+    );
+    diesel::update(named_lists::table.find(&list.id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// Deletes a list. It must have no lines: it is a draft, or its lines were erased.
+pub fn remove(conn: &mut Connection, id: &str) -> Result<()> {
+    diesel::delete(named_lists::table.find(id)).execute(conn)?;
+    Ok(())
+}
+
+/// The community and id of each published list, of all communities, whose late entry has ended.
+pub fn list_due(conn: &mut Connection, now: Millis) -> Result<Vec<(String, String)>> {
+    let rows =
+        named_lists::table.filter(named_lists::state.eq(StoredListState::Published)).filter(named_lists::entry_ends_at.le(now));
+    Ok(rows.order(named_lists::entry_ends_at).select((named_lists::community_id, named_lists::id)).load(conn)?)
+}
+
+/// Counts the lists that are past their deadline but not closed yet. Petitions are excluded.
+pub fn load_overdue_backlog(conn: &mut Connection, community: &str, now: Millis) -> Result<Backlog> {
+    let rows = named_lists::table
+        .filter(named_lists::community_id.eq(community))
+        .filter(named_lists::purpose.ne(Purpose::Petition))
+        .filter(named_lists::state.eq(StoredListState::Published))
+        .filter(named_lists::closes_at.le(now));
+    Ok(rows.select((count_star(), min(named_lists::closes_at))).first(conn)?)
+}
+
+pub fn add_line(conn: &mut Connection, line: &LineRow, sealed_evidence: &str) -> Result<()> {
+    let values = (
+        list_lines::id.eq(&line.id),
+        list_lines::list_id.eq(&line.list_id),
+        list_lines::number.eq(line.number),
+        list_lines::voter.eq(&line.voter),
+        list_lines::content.eq(&line.content),
+        list_lines::evidence.eq(sealed_evidence),
+        list_lines::entered_by.eq(&line.entered_by),
+        list_lines::signed_at.eq(line.signed_at),
+        list_lines::recorded_at.eq(line.recorded_at),
+    );
+    diesel::insert_into(list_lines::table).values(values).execute(conn)?;
+    Ok(())
+}
+
+pub fn has_line(conn: &mut Connection, id: &str) -> Result<bool> {
+    Ok(list_lines::table.find(id).count().get_result::<i64>(conn)? > 0)
+}
+
+/// Lines are numbered without gaps, so this needs only the last one.
+pub fn count_lines(conn: &mut Connection, list: &str) -> Result<i64> {
+    let rows = list_lines::table.filter(list_lines::list_id.eq(list));
+    Ok(rows.select(max(list_lines::number)).first::<Option<i64>>(conn)?.unwrap_or(0))
+}
+
+pub fn find_line(conn: &mut Connection, list: &str, id: &str) -> Result<Option<LineRow>> {
+    let row = list_lines::table.find(id).filter(list_lines::list_id.eq(list));
+    Ok(row.select(LineRow::as_select()).first(conn).optional()?)
+}
+
+pub fn find_line_by_number(conn: &mut Connection, list: &str, number: i64) -> Result<Option<LineRow>> {
+    let row = list_lines::table.filter(list_lines::list_id.eq(list)).filter(list_lines::number.eq(number));
+    Ok(row.select(LineRow::as_select()).first(conn).optional()?)
+}
+
+/// The lines that were stored under these voters' keys, in the order of arrival.
+pub fn list_lines_of_voters(conn: &mut Connection, list: &str, voters: &[&str]) -> Result<Vec<LineRow>> {
+    let mut lines = Vec::new();
+    for voters in voters.chunks(BATCH_SIZE) {
+        let rows = list_lines::table.filter(list_lines::list_id.eq(list)).select(LineRow::as_select());
+        let found: Vec<LineRow> = load_where_in!(conn, rows, list_lines::voter, voters);
+        lines.extend(found);
+    }
+    // Asked to sort them, the database might go through all lines of the list.
+    lines.sort_by_key(|line| line.number);
+    Ok(lines)
+}
+
+/// All lines of a list, in the order of arrival.
+pub fn list_lines_in_order(conn: &mut Connection, list: &str) -> Result<Vec<LineRow>> {
+    let rows = list_lines::table.filter(list_lines::list_id.eq(list));
+    Ok(rows.order(list_lines::number).select(LineRow::as_select()).load(conn)?)
+}
+
+/// The id and the encrypted evidence of each line of a list.
+pub fn list_evidence(conn: &mut Connection, list: &str) -> Result<Vec<(String, String)>> {
+    Ok(list_lines::table.filter(list_lines::list_id.eq(list)).select((list_lines::id, list_lines::evidence)).load(conn)?)
+}
+
+/// Like [`list_evidence`], for the lines with these ids.
+pub fn list_evidence_of_lines(conn: &mut Connection, ids: &[&str]) -> Result<Vec<(String, String)>> {
+    Ok(load_where_in!(conn, list_lines::table.select((list_lines::id, list_lines::evidence)), list_lines::id, ids))
+}
+
+pub fn add_comment(conn: &mut Connection, comment: &CommentRow) -> Result<()> {
+    diesel::insert_into(list_comments::table).values(comment).execute(conn)?;
+    Ok(())
+}
+
+/// All comments on a draft, in the order of arrival.
+pub fn list_comments_in_order(conn: &mut Connection, list: &str) -> Result<Vec<CommentRow>> {
+    let rows = list_comments::table.filter(list_comments::list_id.eq(list));
+    Ok(rows.order(list_comments::number).select(CommentRow::as_select()).load(conn)?)
+}
+
+pub fn find_comment(conn: &mut Connection, list: &str, number: i64) -> Result<Option<CommentRow>> {
+    let row = list_comments::table.filter(list_comments::list_id.eq(list)).filter(list_comments::number.eq(number));
+    Ok(row.select(CommentRow::as_select()).first(conn).optional()?)
+}
+
+/// The comments that have an answer, in the order of arrival.
+pub fn list_answered_comments(conn: &mut Connection, list: &str) -> Result<Vec<CommentRow>> {
+    let rows = list_comments::table.filter(list_comments::list_id.eq(list)).filter(list_comments::answer.is_not_null());
+    Ok(rows.order(list_comments::number).select(CommentRow::as_select()).load(conn)?)
+}
+
+pub fn set_answer(conn: &mut Connection, comment: &str, answer: &str) -> Result<()> {
+    diesel::update(list_comments::table.find(comment)).set(list_comments::answer.eq(answer)).execute(conn)?;
+    Ok(())
+}
+
+/// Counts the unanswered comments, except on cancelled lists.
+pub fn load_comment_backlog(conn: &mut Connection, community: &str) -> Result<Backlog> {
+    let cancelled_ids: Vec<String> = named_lists::table
+        .filter(named_lists::community_id.eq(community))
+        .filter(named_lists::state.eq(StoredListState::Cancelled))
+        .select(named_lists::id)
+        .load(conn)?;
+    let rows = list_comments::table
+        .filter(list_comments::community_id.eq(community))
+        .filter(list_comments::answer.is_null())
+        .filter(list_comments::list_id.ne_all(cancelled_ids));
+    Ok(rows.select((count_star(), min(list_comments::created_at))).first(conn)?)
+}
+
+pub fn add_table(conn: &mut Connection, list: &str, sealed_table: &str) -> Result<()> {
+    diesel::insert_into(list_tables::table)
+        .values((list_tables::id.eq(list), list_tables::sealed.eq(sealed_table)))
+        .execute(conn)?;
+    Ok(())
+}
+
+pub fn find_table(conn: &mut Connection, list: &str) -> Result<Option<String>> {
+    Ok(list_tables::table.find(list).select(list_tables::sealed).first(conn).optional()?)
+}
+
+/// Deletes a list's lines, its table, and the comments that were never published.
+pub fn erase_names(conn: &mut Connection, list: &str) -> Result<()> {
+    let unanswered_comments =
+        list_comments::table.filter(list_comments::list_id.eq(list)).filter(list_comments::answer.is_null());
+    diesel::delete(unanswered_comments).execute(conn)?;
+    diesel::delete(list_lines::table.filter(list_lines::list_id.eq(list))).execute(conn)?;
+    diesel::delete(list_tables::table.find(list)).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,160 @@
+//! Petitions (联名). Each petition is also a named list; these tables hold only the additional data.
+
+use yepiao_assembly::course::Phase;
+use yepiao_assembly::petition::PetitionKind;
+
+use crate::base::prelude::*;
+use crate::base::schema::{petition_phones, petition_readings, petition_tallies, petitions, poll_origins, polls};
+use crate::{Connection, Millis, Result, insert_many};
+
+/// A petition. Its phone directory is left out because it is large.
+#[derive(Queryable, Selectable)]
+#[diesel(table_name = petitions)]
+pub struct PetitionRow {
+    /// The petition's id, which is also the id of its named list.
+    pub id: String,
+    pub community_id: String,
+    pub kind: PetitionKind,
+    /// The estate's rule set when the petition began.
+    pub place: String,
+    /// JSON of the [`PetitionRules`](yepiao_assembly::petition::PetitionRules) that applied when the petition began.
+    pub rules: String,
+    /// Keyed digest of the initiator's phone. `None` once the names are erased.
+    pub initiator: Option<String>,
+    pub handed_in_at: Option<Millis>,
+}
+
+pub fn add(conn: &mut Connection, row: &PetitionRow, sealed_directory: Option<&str>) -> Result<()> {
+    let values = (
+        petitions::id.eq(&row.id),
+        petitions::community_id.eq(&row.community_id),
+        petitions::kind.eq(row.kind),
+        petitions::place.eq(&row.place),
+        petitions::rules.eq(&row.rules),
+        petitions::initiator.eq(&row.initiator),
+        petitions::directory.eq(sealed_directory),
+    );
+    diesel::insert_into(petitions::table).values(values).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<PetitionRow>> {
+    let row = petitions::table.find(id).filter(petitions::community_id.eq(community));
+    Ok(row.select(PetitionRow::as_select()).first(conn).optional()?)
+}
+
+pub fn find_directory(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+    Ok(petitions::table.find(id).select(petitions::directory).first::<Option<String>>(conn).optional()?.flatten())
+}
+
+/// A part of a petition's copy of the phone numbers.
+#[derive(Insertable)]
+#[diesel(table_name = petition_phones, treat_none_as_default_value = false)]
+pub struct PhonesRow {
+    pub id: String,
+    pub petition_id: String,
+    pub sealed: String,
+}
+
+pub fn add_phones(conn: &mut Connection, parts: &[PhonesRow]) -> Result<()> {
+    insert_many!(conn, petition_phones::table, parts);
+    Ok(())
+}
+
+pub fn find_phones(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+    Ok(petition_phones::table.find(id).select(petition_phones::sealed).first(conn).optional()?)
+}
+
+pub fn find_tally(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+    Ok(petition_tallies::table.find(id).select(petition_tallies::sealed).first(conn).optional()?)
+}
+
+/// The petition must be locked.
+pub fn save_tally(conn: &mut Connection, id: &str, sealed: &str) -> Result<()> {
+    if diesel::update(petition_tallies::table.find(id)).set(petition_tallies::sealed.eq(sealed)).execute(conn)? == 0 {
+        let values = (petition_tallies::id.eq(id), petition_tallies::sealed.eq(sealed));
+        diesel::insert_into(petition_tallies::table).values(values).execute(conn)?;
+    }
+    Ok(())
+}
+
+/// All petitions of a community, newest first.
+pub fn list_by_community(conn: &mut Connection, community: &str) -> Result<Vec<PetitionRow>> {
+    let rows = petitions::table.filter(petitions::community_id.eq(community));
+    Ok(rows.order(petitions::id.desc()).select(PetitionRow::as_select()).load(conn)?)
+}
+
+/// The petitions that were handed in, newest first. The committee may see only these.
+pub fn list_handed_in(conn: &mut Connection, community: &str) -> Result<Vec<PetitionRow>> {
+    Ok(list_by_community(conn, community)?.into_iter().filter(|row| row.handed_in_at.is_some()).collect())
+}
+
+pub fn mark_handed_in(conn: &mut Connection, id: &str, now: Millis) -> Result<()> {
+    diesel::update(petitions::table.find(id)).set(petitions::handed_in_at.eq(now)).execute(conn)?;
+    Ok(())
+}
+
+/// How many names that are not on the roll an initiator has entered since a time.
+#[derive(Clone, Copy)]
+pub struct UnknownNames {
+    pub count: i64,
+    pub since: Millis,
+}
+
+pub fn load_unknown_names(conn: &mut Connection, id: &str) -> Result<UnknownNames> {
+    let row = petitions::table.find(id).select((petitions::unknown_names, petitions::unknown_names_since));
+    let (count, since) = row.first::<(i64, Millis)>(conn)?;
+    Ok(UnknownNames { count, since })
+}
+
+pub fn save_unknown_names(conn: &mut Connection, id: &str, names: UnknownNames) -> Result<()> {
+    let change = (petitions::unknown_names.eq(names.count), petitions::unknown_names_since.eq(names.since));
+    diesel::update(petitions::table.find(id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// Records that this account has read the signers' names. Only the latest time is kept.
+pub fn record_name_access(conn: &mut Connection, id: &str, account: &str, now: Millis) -> Result<()> {
+    let row = petition_readings::table.find((id, account));
+    if diesel::update(row).set(petition_readings::read_at.eq(now)).execute(conn)? == 0 {
+        let values = (
+            petition_readings::petition_id.eq(id),
+            petition_readings::account_id.eq(account),
+            petition_readings::read_at.eq(now),
+        );
+        diesel::insert_into(petition_readings::table).values(values).execute(conn)?;
+    }
+    Ok(())
+}
+
+/// Each account that has read the signers' names, with the time of its latest access.
+pub fn list_name_accesses(conn: &mut Connection, id: &str) -> Result<Vec<(String, Millis)>> {
+    let rows = petition_readings::table.filter(petition_readings::petition_id.eq(id)).order(petition_readings::read_at);
+    Ok(rows.select((petition_readings::account_id, petition_readings::read_at)).load(conn)?)
+}
+
+/// Deletes the phone numbers, and the records of who read the signers' names.
+pub fn erase_personal_data(conn: &mut Connection, id: &str) -> Result<()> {
+    diesel::delete(petition_readings::table.filter(petition_readings::petition_id.eq(id))).execute(conn)?;
+    diesel::delete(petition_phones::table.filter(petition_phones::petition_id.eq(id))).execute(conn)?;
+    diesel::delete(petition_tallies::table.find(id)).execute(conn)?;
+    let change = (petitions::initiator.eq(None::<&str>), petitions::directory.eq(None::<&str>));
+    diesel::update(petitions::table.find(id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// Deletes a petition. Its personal data must be erased first.
+pub fn remove(conn: &mut Connection, id: &str) -> Result<()> {
+    diesel::delete(petitions::table.find(id)).execute(conn)?;
+    Ok(())
+}
+
+/// The id of the public poll that answers a petition: the newest, and a cancelled one only if there is no other.
+pub fn find_answering_poll(conn: &mut Connection, community: &str, petition: &str) -> Result<Option<String>> {
+    let rows = polls::table
+        .inner_join(poll_origins::table.on(poll_origins::poll_id.eq(polls::id)))
+        .filter(polls::community_id.eq(community))
+        .filter(poll_origins::petition_id.eq(petition))
+        .filter(polls::public_since.is_not_null());
+    Ok(rows.order((polls::state.eq(Phase::Cancelled), polls::id.desc())).select(polls::id).first(conn).optional()?)
+}

@@ -1,0 +1,138 @@
+//! Public texts that were taken down, each with its sealed copy.
+
+use yepiao_assembly::relay::Enterer;
+
+use crate::base::prelude::*;
+use crate::base::schema::take_downs;
+use crate::{Connection, Millis, Result, column_enum, load_where_in};
+
+column_enum! {
+    /// The kind of a public text.
+    pub enum Subject {
+        /// An entry of the board.
+        Entry,
+        /// A survey, a draft for comments or a signed vote.
+        List,
+        /// A published comment on a draft, with its answer.
+        Comment,
+        Petition,
+        /// An issue's summary, or a reply to it.
+        Issue,
+    }
+}
+
+column_enum! {
+    /// How much was taken down.
+    pub enum Scope {
+        /// Only the annexes.
+        Files,
+        /// The text and the annexes.
+        Text,
+        /// A list's title, questions and options too.
+        Everything,
+        /// The text gave way to a new one.
+        Replaced,
+    }
+}
+
+column_enum! {
+    /// The public reason. It is a choice, because a typed reason would be one more public text.
+    pub enum Ground { PersonalData, Abuse, Other }
+}
+
+/// A take-down without its copy.
+#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
+#[diesel(table_name = take_downs, treat_none_as_default_value = false)]
+pub struct TakeDownRow {
+    /// UUIDv7.
+    pub id: String,
+    pub community_id: String,
+    pub subject: Subject,
+    pub subject_id: String,
+    /// The number of a comment or a reply. 0 for the subject itself.
+    pub part: i64,
+    /// From 1 for each subject.
+    pub number: i64,
+    pub scope: Scope,
+    pub ground: Option<Ground>,
+    pub taken_by: Enterer,
+    /// `None` if it was taken down before copies were kept.
+    pub account_id: Option<String>,
+    pub taken_at: Millis,
+    /// The digests of the annexes that are kept with the copy, separated by spaces.
+    pub files: String,
+    /// When the copy is erased. `None` if there is no copy.
+    pub erase_at: Option<Millis>,
+    /// When the text was put back, and in which role.
+    pub undone_at: Option<Millis>,
+    pub undone_by: Option<Enterer>,
+}
+
+pub fn add(conn: &mut Connection, row: &TakeDownRow) -> Result<()> {
+    diesel::insert_into(take_downs::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+pub fn set_copy(conn: &mut Connection, id: &str, sealed_copy: &str) -> Result<()> {
+    diesel::update(take_downs::table.find(id)).set(take_downs::sealed.eq(sealed_copy)).execute(conn)?;
+    Ok(())
+}
+
+pub fn mark_undone(conn: &mut Connection, id: &str, at: Millis, by: Enterer) -> Result<()> {
+    diesel::update(take_downs::table.find(id)).set((take_downs::undone_at.eq(at), take_downs::undone_by.eq(by))).execute(conn)?;
+    Ok(())
+}
+
+pub fn find_copy(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+    Ok(take_downs::table.find(id).select(take_downs::sealed).first::<Option<String>>(conn).optional()?.flatten())
+}
+
+pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<TakeDownRow>> {
+    let row = take_downs::table.find(id).filter(take_downs::community_id.eq(community));
+    Ok(row.select(TakeDownRow::as_select()).first(conn).optional()?)
+}
+
+/// The take-downs of a subject and its parts, oldest first.
+pub fn list_by_subject(conn: &mut Connection, subject_id: &str) -> Result<Vec<TakeDownRow>> {
+    let rows = take_downs::table.filter(take_downs::subject_id.eq(subject_id));
+    Ok(rows.order(take_downs::number).select(TakeDownRow::as_select()).load(conn)?)
+}
+
+/// The take-downs of these subjects that are not undone.
+pub fn list_standing(conn: &mut Connection, subject_ids: &[&str]) -> Result<Vec<TakeDownRow>> {
+    let rows = take_downs::table.filter(take_downs::undone_at.is_null()).select(TakeDownRow::as_select());
+    Ok(load_where_in!(conn, rows, take_downs::subject_id, subject_ids))
+}
+
+/// One page of a community's take-downs of these subjects, with ids below `before`, newest first.
+pub fn page(conn: &mut Connection, community: &str, subjects: &[Subject], before: &str, limit: i64) -> Result<Vec<TakeDownRow>> {
+    let rows = take_downs::table
+        .filter(take_downs::community_id.eq(community))
+        .filter(take_downs::subject.eq_any(subjects))
+        .filter(take_downs::id.lt(before));
+    Ok(rows.order(take_downs::id.desc()).limit(limit).select(TakeDownRow::as_select()).load(conn)?)
+}
+
+/// The take-downs that keep annexes.
+pub fn list_with_files(conn: &mut Connection, community: &str) -> Result<Vec<TakeDownRow>> {
+    let rows = take_downs::table.filter(take_downs::community_id.eq(community)).filter(take_downs::files.ne(""));
+    Ok(rows.select(TakeDownRow::as_select()).load(conn)?)
+}
+
+/// The ids of the copies that expire by `until`.
+pub fn list_expiring(conn: &mut Connection, community: &str, until: Millis) -> Result<Vec<String>> {
+    let rows = take_downs::table.filter(take_downs::community_id.eq(community)).filter(take_downs::erase_at.le(until));
+    Ok(rows.select(take_downs::id).load(conn)?)
+}
+
+pub fn postpone_erasure(conn: &mut Connection, id: &str, until: Millis) -> Result<()> {
+    diesel::update(take_downs::table.find(id)).set(take_downs::erase_at.eq(until)).execute(conn)?;
+    Ok(())
+}
+
+/// Deletes the copy and releases its annexes. The row stays, because the public notice is made from it.
+pub fn erase_copy(conn: &mut Connection, id: &str) -> Result<()> {
+    let change = (take_downs::sealed.eq(None::<String>), take_downs::files.eq(""), take_downs::erase_at.eq(None::<Millis>));
+    diesel::update(take_downs::table.find(id)).set(change).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,66 @@
+//! Committees' terms of office, and a record of the polls whose results were applied to them.
+
+use yepiao_assembly::course::Phase;
+
+use crate::base::prelude::*;
+use crate::base::schema::{polls, term_polls, terms};
+use crate::{Connection, Millis, Result, plus_one};
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = terms, treat_none_as_default_value = false)]
+pub struct TermRow {
+    pub id: String,
+    pub community_id: String,
+    pub number: i64,
+    pub version: i64,
+    /// Dates, members and events, as encrypted JSON.
+    pub content: String,
+    pub created_at: Millis,
+}
+
+pub fn add(conn: &mut Connection, row: &TermRow) -> Result<()> {
+    diesel::insert_into(terms::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<TermRow>> {
+    let rows = terms::table.find(id).filter(terms::community_id.eq(community));
+    Ok(rows.select(TermRow::as_select()).first(conn).optional()?)
+}
+
+/// The terms whose number is less than `before`, newest first.
+pub fn page(conn: &mut Connection, community: &str, before: i64, limit: i64) -> Result<Vec<TermRow>> {
+    let rows = terms::table.filter(terms::community_id.eq(community)).filter(terms::number.lt(before));
+    Ok(rows.order(terms::number.desc()).limit(limit).select(TermRow::as_select()).load(conn)?)
+}
+
+/// Replaces a term's content and increments its version. The community must be locked.
+pub fn update(conn: &mut Connection, id: &str, content: &str) -> Result<()> {
+    let change = (terms::content.eq(content), terms::version.eq(plus_one(terms::version)));
+    diesel::update(terms::table.find(id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// The final polls about a committee whose results are not applied yet, as pairs of community id and poll id, oldest first. If
+/// `community` is `None`, all communities are searched.
+pub fn list_unapplied_polls(conn: &mut Connection, community: Option<&str>) -> Result<Vec<(String, String)>> {
+    let is_election = polls::items.like(r#"%"type":"committee"%"#);
+    let rows = polls::table
+        .filter(polls::state.eq_any([Phase::Final, Phase::Filed]))
+        .filter(diesel::dsl::not(diesel::dsl::exists(term_polls::table.filter(term_polls::poll_id.eq(polls::id)))))
+        .filter(is_election.or(polls::items.like(r#"%"subject":"committee"%"#)));
+    let rows = rows.order((polls::created_at, polls::id)).select((polls::community_id, polls::id));
+    Ok(match community {
+        Some(community) => rows.filter(polls::community_id.eq(community)).load(conn)?,
+        None => rows.load(conn)?,
+    })
+}
+
+pub fn is_applied(conn: &mut Connection, poll: &str) -> Result<bool> {
+    Ok(term_polls::table.find(poll).count().get_result::<i64>(conn)? > 0)
+}
+
+pub fn mark_applied(conn: &mut Connection, poll: &str) -> Result<()> {
+    diesel::insert_into(term_polls::table).values(term_polls::poll_id.eq(poll)).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,177 @@
+//! One-time codes, and counters that limit how many are sent.
+
+use crate::base::prelude::*;
+use crate::base::schema::code_limits::dsl as limits;
+use crate::base::schema::codes::{self, dsl};
+use crate::{Connection, Millis, Result, StoreError, column_enum, plus_one};
+
+column_enum! {
+    /// The action that a code authorises.
+    pub enum Purpose {
+        /// An owner on the roll nominates themselves.
+        SelfNomination,
+        /// A recommended person accepts the nomination.
+        Consent,
+        /// An owner opens, signs or returns to a petition.
+        Petition,
+        /// A voter casts a ballot using a printed slip.
+        Cast,
+        /// A voter who received the slip by SMS fetches the credential.
+        Release,
+        /// An owner requests a poll's record that is no longer public.
+        Record,
+        /// An owner acts on the estate's page.
+        Owner,
+    }
+}
+
+/// A request for a one-time code. All digests are computed with a secret key.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = codes, treat_none_as_default_value = false)]
+pub struct OneTimeCode {
+    /// Digest of the secret that identifies this request. The secret is returned to the client that asked for the code.
+    pub id: String,
+    pub community_id: String,
+    /// The action that the code authorises.
+    pub purpose: Purpose,
+    /// Digest that identifies the person or object that the code is for.
+    pub subject_digest: String,
+    pub digest: String,
+    /// Digest of the second code, if one was sent.
+    pub again_digest: Option<String>,
+    /// Number of attempts to enter the code.
+    pub attempts: i64,
+    /// When the last code was sent.
+    pub sent_at: Millis,
+    pub expires_at: Millis,
+    pub used_at: Option<Millis>,
+    /// The key of the phone's counter of entered codes. `None` if nothing was sent.
+    pub entered_key: Option<String>,
+}
+
+pub fn add(conn: &mut Connection, code: &OneTimeCode) -> Result<()> {
+    diesel::insert_into(codes::table).values(code).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<OneTimeCode>> {
+    Ok(codes::table.find(id).select(OneTimeCode::as_select()).first(conn).optional()?)
+}
+
+/// Returns the ids of the unused, unexpired codes for the given `subject_digest`, newest first.
+pub fn valid_ids(conn: &mut Connection, subject_digest: &str, now: Millis) -> Result<Vec<String>> {
+    let rows = codes::table.filter(dsl::subject_digest.eq(subject_digest)).filter(dsl::used_at.is_null());
+    Ok(rows.filter(dsl::expires_at.gt(now)).order((dsl::sent_at.desc(), dsl::id)).select(dsl::id).load(conn)?)
+}
+
+/// Adds a second code, if there is none yet and the first code was sent before `cutoff`. Returns the expiry time of both codes,
+/// or `None` if no code was added.
+pub fn add_second_code(conn: &mut Connection, id: &str, now: Millis, cutoff: Millis, digest: &str) -> Result<Option<Millis>> {
+    let row = dsl::codes.find(id).filter(dsl::again_digest.is_null()).filter(dsl::sent_at.le(cutoff));
+    let row = row.filter(dsl::used_at.is_null()).filter(dsl::expires_at.gt(now));
+    let change = (dsl::again_digest.eq(digest), dsl::sent_at.eq(now));
+    Ok(diesel::update(row).set(change).returning(dsl::expires_at).get_result(conn).optional()?)
+}
+
+/// Increments the attempt counter before the entered code is checked. Returns `None` if no attempts are left.
+pub fn increment_attempts(conn: &mut Connection, id: &str, now: Millis, max: i64) -> Result<Option<OneTimeCode>> {
+    let row = dsl::codes.find(id).filter(dsl::attempts.lt(max)).filter(dsl::used_at.is_null());
+    let row = row.filter(dsl::expires_at.gt(now));
+    let update = diesel::update(row).set(dsl::attempts.eq(plus_one(dsl::attempts))).returning(codes::all_columns);
+    Ok(update.get_result(conn).optional()?)
+}
+
+/// Marks a code as used. If calls run concurrently, only one returns true.
+pub fn mark_used(conn: &mut Connection, id: &str, now: Millis) -> Result<bool> {
+    let row = dsl::codes.find(id).filter(dsl::used_at.is_null());
+    Ok(diesel::update(row).set(dsl::used_at.eq(now)).execute(conn)? == 1)
+}
+
+pub fn delete_expired(conn: &mut Connection, cutoff: Millis) -> Result<()> {
+    diesel::delete(dsl::codes.filter(dsl::expires_at.lt(cutoff))).execute(conn)?;
+    Ok(())
+}
+
+#[derive(Debug, Clone, Copy)]
+pub struct RateLimit {
+    /// Maximum number of uses within the period.
+    pub max: i64,
+    /// The period, in milliseconds.
+    pub period: Millis,
+    /// Minimum time between two uses, in milliseconds.
+    pub min_interval: Millis,
+}
+
+/// Counts one request against the rate limit for `key`. Returns `None` if it is allowed, otherwise the time when it will be. If
+/// two requests create the counter concurrently, one fails with [`StoreError::Duplicate`] and can retry.
+pub fn consume_rate_limit(conn: &mut Connection, key: &str, now: Millis, limit: RateLimit) -> Result<Option<Millis>> {
+    let (period_start, interval_start) = (now.saturating_sub(limit.period), now.saturating_sub(limit.min_interval));
+    let row = limits::code_limits.find(key).filter(limits::last_at.le(interval_start));
+    let row_below_limit = row.filter(limits::began_at.gt(period_start)).filter(limits::sent.lt(limit.max));
+    let increment = diesel::update(row_below_limit).set((limits::sent.eq(plus_one(limits::sent)), limits::last_at.eq(now)));
+    if increment.execute(conn)? == 1 {
+        return Ok(None);
+    }
+    let reset = diesel::update(row.filter(limits::began_at.le(period_start)));
+    let reset = reset.set((limits::began_at.eq(now), limits::sent.eq(1), limits::last_at.eq(now)));
+    if reset.execute(conn)? == 1 {
+        return Ok(None);
+    }
+    let counter = limits::code_limits.find(key).select((limits::began_at, limits::sent, limits::last_at)).first(conn);
+    let counter: Option<(Millis, i64, Millis)> = counter.optional()?;
+    let Some((began_at, sent, last)) = counter else {
+        let first = (limits::key.eq(key), limits::began_at.eq(now), limits::sent.eq(1), limits::last_at.eq(now));
+        diesel::insert_into(limits::code_limits).values(first).execute(conn)?;
+        return Ok(None);
+    };
+    let next_allowed_at = last.saturating_add(limit.min_interval);
+    Ok(Some(if sent < limit.max { next_allowed_at } else { next_allowed_at.max(began_at.saturating_add(limit.period)) }))
+}
+
+/// When the period ends in which `key` has used up its limit; `None` if it has not. This counts nothing.
+pub fn find_rate_limit_end(conn: &mut Connection, key: &str, now: Millis, limit: RateLimit) -> Result<Option<Millis>> {
+    let row = limits::code_limits.find(key).filter(limits::sent.ge(limit.max)).select(limits::began_at);
+    let began_at: Option<Millis> = row.first(conn).optional()?;
+    Ok(began_at.map(|began_at| began_at.saturating_add(limit.period)).filter(|end| *end > now))
+}
+
+/// The counter of codes sent to one phone.
+#[derive(Queryable)]
+pub struct PhoneCodeCounter {
+    pub sent: i64,
+    /// The send time of the latest code. It is in the future if that code is scheduled but not sent yet.
+    pub last_at: Millis,
+    /// JSON array of the latest send times. `None` in rows written by older versions, which stored only the count.
+    pub turns: Option<String>,
+}
+
+/// The counter of the phone with this keyed digest.
+pub fn find_phone_counter(conn: &mut Connection, key: &str) -> Result<Option<PhoneCodeCounter>> {
+    let row = limits::code_limits.find(key).select((limits::sent, limits::last_at, limits::turns));
+    Ok(row.first(conn).optional()?)
+}
+
+/// Reserves a phone's next send time. Fails if the row changed since `previous` was read; the caller can then retry.
+pub fn reserve_slot(
+    conn: &mut Connection,
+    key: &str,
+    previous: Option<&PhoneCodeCounter>,
+    (send_at, slots): (Millis, &str),
+) -> Result<()> {
+    let times = (limits::began_at.eq(send_at), limits::last_at.eq(send_at), limits::turns.eq(slots));
+    let Some(previous) = previous else {
+        let (began_at, last_at, slots) = times;
+        let first = (limits::key.eq(key), limits::sent.eq(1), began_at, last_at, slots);
+        diesel::insert_into(limits::code_limits).values(first).execute(conn)?;
+        return Ok(());
+    };
+    let row = limits::code_limits.find(key).filter(limits::sent.eq(previous.sent)).filter(limits::last_at.eq(previous.last_at));
+    let updated = diesel::update(row).set((limits::sent.eq(previous.sent.saturating_add(1)), times)).execute(conn)?;
+    if updated == 1 { Ok(()) } else { Err(StoreError::Conflict) }
+}
+
+/// Deletes the counters whose period began before `cutoff`.
+pub fn delete_old_counters(conn: &mut Connection, cutoff: Millis) -> Result<()> {
+    diesel::delete(limits::code_limits.filter(limits::began_at.lt(cutoff))).execute(conn)?;
+    Ok(())
+}

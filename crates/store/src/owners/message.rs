@@ -1,0 +1,270 @@
+//! SMS messages. [`yepiao_assembly::message::delivery`] defines their states. A message has at most one send attempt at a time.
+//! If the result of an attempt arrives too late, it is ignored.
+
+use yepiao_assembly::message::delivery::Failure;
+use yepiao_assembly::message::kind::Kind;
+use yepiao_assembly::message::quiet;
+use yepiao_assembly::message::set::{Alert, Decision};
+use yepiao_assembly::message::text::Text;
+
+use crate::base::prelude::*;
+use crate::base::schema::messages::{self, dsl};
+use crate::{BATCH_SIZE, Connection, Millis, Result, TextEnum, column_enum, insert_many, text_column};
+
+column_enum! {
+    /// The delivery status of a message.
+    pub enum MessageStatus { Waiting, Sending, Accepted, Delivered, Failed }
+}
+
+/// What a message is about. [`Kind`] is public API and cannot get new variants, so new topics are added to this enum.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
+pub enum Topic {
+    /// A reminder to vote ([`Text::REMINDER`]).
+    #[serde(rename = "vote_reminder")]
+    Reminder,
+    /// A standard message, for which every template set has a text.
+    #[serde(untagged)]
+    Standard(Kind),
+    /// A decision on something that the recipient handed in.
+    #[serde(untagged)]
+    Decision(Decision),
+    /// Something that the staff did and that the recipient should check.
+    #[serde(untagged)]
+    Alert(Alert),
+}
+
+impl Topic {
+    pub const fn purpose(self) -> quiet::Purpose {
+        match self {
+            Self::Standard(kind) => kind.purpose(),
+            Self::Reminder | Self::Decision(_) | Self::Alert(_) => quiet::Purpose::Notice,
+        }
+    }
+}
+
+impl TextEnum for Topic {
+    const ALL: &'static [Self] = &[
+        Self::Standard(Kind::Code),
+        Self::Standard(Kind::Trial),
+        Self::Standard(Kind::SlipSent),
+        Self::Standard(Kind::SlipVoided),
+        Self::Standard(Kind::BallotReceived),
+        Self::Standard(Kind::BallotVoided),
+        Self::Standard(Kind::PaperReceived),
+        Self::Reminder,
+        Self::Decision(Decision::ClaimConfirmed),
+        Self::Decision(Decision::ClaimRejected),
+        Self::Decision(Decision::NominationAccepted),
+        Self::Decision(Decision::NominationRejected),
+        Self::Decision(Decision::ObjectionAnswered),
+        Self::Decision(Decision::LineEntered),
+        Self::Decision(Decision::IssueAnswered),
+        Self::Decision(Decision::RequestAnswered),
+        Self::Alert(Alert::PhoneChanged),
+    ];
+
+    fn as_str(self) -> &'static str {
+        match self {
+            Self::Standard(kind) => kind.word(),
+            Self::Reminder => Text::REMINDER.name,
+            Self::Decision(decision) => decision.text().name,
+            Self::Alert(alert) => alert.text().name,
+        }
+    }
+}
+
+text_column!(Topic);
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = messages, treat_none_as_default_value = false)]
+pub struct Message {
+    /// UUIDv7. It is sent to the SMS gateway with every attempt.
+    pub id: String,
+    /// The id of the community that sends it.
+    pub community_id: String,
+    /// What the message is about. This selects the template.
+    pub kind: Topic,
+    /// Whether the message is sent before all non-urgent messages.
+    pub urgent: bool,
+    pub recipient: Option<String>,
+    /// The sealed phone number. It is deleted when no further send attempt will be made.
+    pub phone: Option<String>,
+    /// The template parameters as sealed JSON. They are deleted together with the phone number.
+    pub parameters: Option<String>,
+    pub state: MessageStatus,
+    /// Number of failed attempts.
+    pub failures: i64,
+    /// For a waiting message, the earliest time to send it. For any other message, the time of its last state change.
+    pub at: Millis,
+    /// Why sending the message failed.
+    pub because: Option<Failure>,
+    /// Id of the current attempt.
+    pub attempt: Option<String>,
+    /// When the message expires and is no longer sent.
+    pub expires_at: Millis,
+    /// When it was queued.
+    pub created_at: Millis,
+    /// When the latest attempt began that may have been accepted, although no answer came.
+    pub unsure_since: Option<Millis>,
+    /// Whether the message is left out of every list, count and task that staff see.
+    pub unlisted: bool,
+}
+
+/// The columns that describe a message's state.
+pub struct State {
+    pub state: MessageStatus,
+    /// Number of failed attempts.
+    pub failures: i64,
+    /// For a waiting message, the earliest time to send it. For any other message, the time of its last state change.
+    pub at: Millis,
+    /// Why sending the message failed.
+    pub reason: Option<Failure>,
+}
+
+pub fn add(conn: &mut Connection, messages: &[Message]) -> Result<()> {
+    insert_many!(conn, messages::table, messages);
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Message>> {
+    Ok(messages::table.find(id).select(Message::as_select()).first(conn).optional()?)
+}
+
+/// Returns the ids of up to `limit` due messages with these topics that are urgent or not, the most overdue first.
+pub fn due_ids(conn: &mut Connection, topics: &[Topic], is_urgent: bool, now: Millis, limit: i64) -> Result<Vec<String>> {
+    if topics.is_empty() || limit == 0 {
+        return Ok(Vec::new());
+    }
+    // This reads a single range of the index `messages_in_order`, no matter how many messages are waiting.
+    let rows = dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).filter(dsl::urgent.eq(is_urgent));
+    // Skip unknown topics. During an upgrade, a newer instance may queue them, and they must not block other messages.
+    let rows = rows.filter(dsl::at.le(now)).filter(dsl::expires_at.gt(now)).filter(dsl::kind.eq_any(topics));
+    Ok(rows.order((dsl::at, dsl::id)).limit(limit).select(dsl::id).load(conn)?)
+}
+
+/// Lets the notices that were put back until `latest` at most be tried at `at` already. Those that have failed keep their pause.
+pub fn bring_forward(conn: &mut Connection, at: Millis, latest: Millis) -> Result<()> {
+    let rows = dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).filter(dsl::urgent.eq(false));
+    let rows = rows.filter(dsl::at.gt(at)).filter(dsl::at.le(latest)).filter(dsl::failures.eq(0));
+    diesel::update(rows).set(dsl::at.eq(at)).execute(conn)?;
+    Ok(())
+}
+
+/// Claims a due message for a send attempt. If calls run concurrently, only one gets the message.
+///
+/// The state is compared as an expression, so that PostgreSQL uses the primary key. Without statistics for this fast-growing
+/// table, PostgreSQL assumes that few messages are waiting, and would scan all of them through the index on the state.
+pub fn claim(conn: &mut Connection, id: &str, now: Millis, attempt: &str) -> Result<Option<Message>> {
+    let is_waiting = dsl::state.concat("").eq(MessageStatus::Waiting);
+    let row = dsl::messages.find(id).filter(is_waiting).filter(dsl::at.le(now)).filter(dsl::expires_at.gt(now));
+    let update = diesel::update(row)
+        .set((dsl::state.eq(MessageStatus::Sending), dsl::at.eq(now), dsl::attempt.eq(attempt)))
+        .returning(messages::all_columns);
+    Ok(update.get_result(conn).optional()?)
+}
+
+/// Returns the message id and attempt id of up to `limit` attempts that began before `cutoff` and have no result.
+pub fn list_abandoned_attempts(conn: &mut Connection, cutoff: Millis, limit: i64) -> Result<Vec<(String, Option<String>)>> {
+    let rows = dsl::messages.filter(dsl::state.eq(MessageStatus::Sending)).filter(dsl::at.le(cutoff)).order(dsl::at).limit(limit);
+    Ok(rows.select((dsl::id, dsl::attempt)).load(conn)?)
+}
+
+/// Ends a send attempt and stores the new state, unless the row changed since `old` was read. Deletes the sealed data unless the
+/// new state is `waiting`. Returns whether the row was updated. Like [`claim`], it forces a primary key lookup.
+pub fn update_state(conn: &mut Connection, old: &Message, new: &State) -> Result<bool> {
+    let row = dsl::messages.find(&old.id).filter(dsl::state.concat("").eq(&old.state)).filter(dsl::at.eq(old.at));
+    let null_text: Option<&str> = None;
+    let change = (
+        dsl::state.eq(new.state),
+        dsl::failures.eq(new.failures),
+        dsl::at.eq(new.at),
+        dsl::because.eq(new.reason),
+        dsl::attempt.eq(null_text),
+    );
+    let updated = if new.state == MessageStatus::Waiting {
+        diesel::update(row).set(change).execute(conn)?
+    } else {
+        diesel::update(row).set((change, dsl::phone.eq(null_text), dsl::parameters.eq(null_text))).execute(conn)?
+    };
+    Ok(updated == 1)
+}
+
+/// Notes that the attempt that began at `since` may have been accepted.
+pub fn mark_unsure(conn: &mut Connection, id: &str, since: Millis) -> Result<()> {
+    diesel::update(dsl::messages.find(id)).set(dsl::unsure_since.eq(since)).execute(conn)?;
+    Ok(())
+}
+
+/// Marks expired waiting messages as failed. Returns their number.
+pub fn mark_expired_as_failed(conn: &mut Connection, now: Millis) -> Result<usize> {
+    let null_text: Option<&str> = None;
+    let rows = dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).filter(dsl::expires_at.le(now));
+    let change = (
+        dsl::state.eq(MessageStatus::Failed),
+        dsl::at.eq(now),
+        dsl::because.eq(Failure::Expired),
+        dsl::phone.eq(null_text),
+        dsl::parameters.eq(null_text),
+    );
+    Ok(diesel::update(rows).set(change).execute(conn)?)
+}
+
+/// Takes message ids and returns those of the messages that failed.
+pub fn failed_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<String>> {
+    let mut failed = Vec::new();
+    for ids in ids.chunks(BATCH_SIZE) {
+        let rows =
+            dsl::messages.filter(dsl::id.eq_any(ids.iter().copied())).filter(dsl::state.concat("").eq(MessageStatus::Failed));
+        failed.extend(rows.select(dsl::id).load::<String>(conn)?);
+    }
+    Ok(failed)
+}
+
+/// Sets the expiry time of unsent messages to `now`. The next cleanup marks them as failed.
+pub fn cancel(conn: &mut Connection, ids: &[&str], now: Millis) -> Result<()> {
+    for ids in ids.chunks(BATCH_SIZE) {
+        let rows = dsl::messages.filter(dsl::id.eq_any(ids.iter().copied())).filter(dsl::expires_at.gt(now));
+        let rows = rows.filter(dsl::state.concat("").eq_any([MessageStatus::Waiting, MessageStatus::Sending]));
+        diesel::update(rows).set(dsl::expires_at.eq(now)).execute(conn)?;
+    }
+    Ok(())
+}
+
+/// Whether a waiting message has expired, or an unfinished send attempt began before `cutoff`.
+pub fn needs_cleanup(conn: &mut Connection, now: Millis, cutoff: Millis) -> Result<bool> {
+    let is_expired = dsl::state.eq(MessageStatus::Waiting).and(dsl::expires_at.le(now));
+    let is_abandoned = dsl::state.eq(MessageStatus::Sending).and(dsl::at.le(cutoff));
+    let row = dsl::messages.filter(is_expired.or(is_abandoned)).select(dsl::id).first::<String>(conn);
+    Ok(row.optional()?.is_some())
+}
+
+/// Deletes urgent messages queued before `cutoff`. They only concern one-time codes, so there is no need to keep them.
+pub fn delete_old_urgent(conn: &mut Connection, cutoff: Millis) -> Result<()> {
+    let rows = dsl::messages.filter(dsl::urgent.eq(true)).filter(dsl::created_at.lt(cutoff));
+    diesel::delete(rows).execute(conn)?;
+    Ok(())
+}
+
+/// The number of messages that are waiting or being sent, and the due time of the most overdue one.
+pub fn backlog(conn: &mut Connection, now: Millis) -> Result<(i64, Option<Millis>)> {
+    let open = dsl::messages.filter(dsl::state.eq_any([MessageStatus::Waiting, MessageStatus::Sending]));
+    let count = open.count().get_result(conn)?;
+    let due = dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).filter(dsl::at.le(now));
+    Ok((count, due.select(diesel::dsl::min(dsl::at)).first(conn)?))
+}
+
+/// Up to `limit` listed messages of a community with an id greater than `after`, ordered by id.
+pub fn page(conn: &mut Connection, community: &str, after: &str, limit: i64) -> Result<Vec<Message>> {
+    let rows = messages::table.filter(dsl::community_id.eq(community)).filter(dsl::id.gt(after));
+    Ok(rows.filter(dsl::unlisted.eq(false)).order(dsl::id).limit(limit).select(Message::as_select()).load(conn)?)
+}
+
+/// How many rows [`page`] has in all.
+pub fn count_listed(conn: &mut Connection, community: &str) -> Result<i64> {
+    Ok(messages::table.filter(dsl::community_id.eq(community)).filter(dsl::unlisted.eq(false)).count().get_result(conn)?)
+}
+
+/// When the oldest waiting message was queued.
+pub fn oldest_waiting(conn: &mut Connection) -> Result<Option<Millis>> {
+    Ok(dsl::messages.filter(dsl::state.eq(MessageStatus::Waiting)).select(diesel::dsl::min(dsl::created_at)).first(conn)?)
+}

@@ -1,0 +1,37 @@
+//! Who raised an issue or an objection, as a keyed digest.
+
+use crate::base::prelude::*;
+use crate::base::schema::raisers;
+use crate::{Connection, Result, column_enum};
+
+column_enum! {
+    pub enum StatementKind {
+        /// An issue, or an objection to a named list.
+        Issue,
+        /// An objection to a poll.
+        Objection,
+    }
+}
+
+pub fn add(conn: &mut Connection, community: &str, (kind, id): (StatementKind, &str), digest: &str) -> Result<()> {
+    let row =
+        (raisers::statement_id.eq(id), raisers::community_id.eq(community), raisers::kind.eq(kind), raisers::digest.eq(digest));
+    diesel::insert_into(raisers::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+pub fn find_digest(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+    Ok(raisers::table.find(id).select(raisers::digest).first(conn).optional()?)
+}
+
+/// The ids of the newest statements of this kind with this digest.
+pub fn list_ids(conn: &mut Connection, community: &str, kind: StatementKind, digest: &str, limit: i64) -> Result<Vec<String>> {
+    let rows = raisers::table.filter(raisers::community_id.eq(community)).filter(raisers::digest.eq(digest));
+    let rows = rows.filter(raisers::kind.eq(kind)).order(raisers::statement_id.desc());
+    Ok(rows.limit(limit).select(raisers::statement_id).load(conn)?)
+}
+
+pub fn delete(conn: &mut Connection, id: &str) -> Result<()> {
+    diesel::delete(raisers::table.find(id)).execute(conn)?;
+    Ok(())
+}

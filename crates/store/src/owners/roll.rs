@@ -1,0 +1,125 @@
+//! Versions of owner rolls (业主名册).
+
+use yepiao_election::roll::Counting;
+
+use crate::base::prelude::*;
+use crate::base::schema::rolls;
+use crate::{Connection, Millis, Result, column_enum};
+
+column_enum! {
+    /// How a version of the roll was made.
+    pub enum RollOrigin { Import, Amendment }
+}
+
+/// A version of the roll. It never changes; its units are in [`super::roll_unit`].
+#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
+#[diesel(table_name = rolls, treat_none_as_default_value = false)]
+pub struct Version {
+    /// UUIDv7.
+    pub id: String,
+    pub community_id: String,
+    /// The version number. In each community it starts at 1 and has no gaps.
+    pub number: i64,
+    pub origin: RollOrigin,
+    /// The reason for the amendment. The value is sealed.
+    pub reason: Option<String>,
+    /// Whether parking spaces are included in the area.
+    pub parking_as_area: bool,
+    /// The totals as JSON.
+    pub totals: String,
+    /// The sealed salt.
+    pub salt: String,
+    /// Salted digest of the roll, hexadecimal.
+    pub digest: String,
+    /// Digest of the masked roll, hexadecimal.
+    pub masked_digest: String,
+    /// The account that created it.
+    pub made_by: String,
+    /// When it was created.
+    pub made_at: Millis,
+    /// Whether all of its units are written. Until then the version is hidden.
+    pub complete: bool,
+}
+
+impl Version {
+    pub const fn counting(&self) -> Counting {
+        Counting { parking_as_area: self.parking_as_area }
+    }
+
+    /// Whether this version corrects individual units of the previous version.
+    pub fn is_amendment(&self) -> bool {
+        self.origin == RollOrigin::Amendment
+    }
+}
+
+/// Inserts a version. Returns `StoreError::Duplicate` if another transaction has just inserted one with this number.
+pub fn add(conn: &mut Connection, version: &Version) -> Result<()> {
+    diesel::insert_into(rolls::table).values(version).execute(conn)?;
+    Ok(())
+}
+
+/// Makes a version visible once all its units are written. Returns false if it no longer exists.
+pub fn publish(conn: &mut Connection, id: &str) -> Result<bool> {
+    let row = rolls::table.find(id).filter(rolls::complete.eq(false));
+    Ok(diesel::update(row).set(rolls::complete.eq(true)).execute(conn)? == 1)
+}
+
+/// Records that a version is still being written. Returns false if the version no longer exists.
+pub fn record_heartbeat(conn: &mut Connection, id: &str, now: Millis) -> Result<bool> {
+    let row = rolls::table.find(id).filter(rolls::complete.eq(false));
+    Ok(diesel::update(row).set(rolls::made_at.eq(now)).execute(conn)? == 1)
+}
+
+/// Whether a version of this community is being written.
+pub fn is_being_written(conn: &mut Connection, community: &str) -> Result<bool> {
+    let rows = rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::complete.eq(false));
+    Ok(diesel::select(diesel::dsl::exists(rows)).get_result(conn)?)
+}
+
+/// Finds an incomplete version that was last written to before `since`.
+pub fn find_abandoned_version(conn: &mut Connection, since: Millis) -> Result<Option<Version>> {
+    let rows = rolls::table.filter(rolls::complete.eq(false)).filter(rolls::made_at.lt(since));
+    Ok(rows.select(Version::as_select()).first(conn).optional()?)
+}
+
+/// Deletes an incomplete version. Its units must be deleted first.
+pub fn remove(conn: &mut Connection, id: &str) -> Result<()> {
+    diesel::delete(rolls::table.find(id).filter(rolls::complete.eq(false))).execute(conn)?;
+    Ok(())
+}
+
+/// The number of the newest version; 0 if there is none.
+pub fn latest_version_number(conn: &mut Connection, community: &str) -> Result<i64> {
+    let rows = rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::complete);
+    Ok(rows.select(diesel::dsl::max(rolls::number)).first::<Option<i64>>(conn)?.unwrap_or_default())
+}
+
+pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<Version>> {
+    let rows = rolls::table.find(id).filter(rolls::community_id.eq(community)).filter(rolls::complete);
+    Ok(rows.select(Version::as_select()).first(conn).optional()?)
+}
+
+pub fn by_number(conn: &mut Connection, community: &str, number: i64) -> Result<Option<Version>> {
+    let rows = rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::number.eq(number));
+    let rows = rows.filter(rolls::complete);
+    Ok(rows.select(Version::as_select()).first(conn).optional()?)
+}
+
+/// Returns up to `limit` versions with a number less than `below`, newest first.
+pub fn page(conn: &mut Connection, community: &str, before_number: i64, limit: i64) -> Result<Vec<Version>> {
+    let rows = rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::number.lt(before_number));
+    let rows = rows.filter(rolls::complete);
+    Ok(rows.order(rolls::number.desc()).limit(limit).select(Version::as_select()).load(conn)?)
+}
+
+/// Erases the amendment reason of a version.
+pub fn erase_reason(conn: &mut Connection, id: &str) -> Result<()> {
+    diesel::update(rolls::table.find(id)).set(rolls::reason.eq(None::<String>)).execute(conn)?;
+    Ok(())
+}
+
+/// The newest version that was made before `before`.
+pub fn find_latest_before(conn: &mut Connection, community: &str, before: Millis) -> Result<Option<Version>> {
+    let rows = rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::made_at.lt(before)).filter(rolls::complete);
+    Ok(rows.order(rolls::number.desc()).select(Version::as_select()).first(conn).optional()?)
+}

@@ -1,0 +1,70 @@
+//! Phone numbers of right holders.
+
+use crate::base::prelude::*;
+use crate::base::schema::roll_contacts;
+use crate::{BATCH_SIZE, Connection, Millis, Result, insert_many};
+
+/// The phone numbers of a right holder.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = roll_contacts, treat_none_as_default_value = false)]
+pub struct Contact {
+    /// UUIDv7.
+    pub id: String,
+    pub community_id: String,
+    /// The lookup key that identifies the right holder.
+    pub holder: String,
+    /// The sealed phone numbers.
+    pub phones: String,
+    /// When the contact was last changed.
+    pub changed_at: Millis,
+    /// Counts the changes of the number for SMS, and how often the right holder has signed out everywhere. Each ends their passes.
+    pub number_version: i64,
+    /// When the staff last changed or first gave that number.
+    pub number_changed_at: Option<Millis>,
+    /// JSON with keyed digests of the earlier numbers.
+    pub number_history: Option<String>,
+}
+
+pub fn add(conn: &mut Connection, contacts: &[Contact]) -> Result<()> {
+    insert_many!(conn, roll_contacts::table, contacts);
+    Ok(())
+}
+
+pub fn delete(conn: &mut Connection, ids: &[String]) -> Result<()> {
+    for ids in ids.chunks(BATCH_SIZE) {
+        diesel::delete(roll_contacts::table.filter(roll_contacts::id.eq_any(ids))).execute(conn)?;
+    }
+    Ok(())
+}
+
+pub fn increment_number_version(conn: &mut Connection, community: &str, holder: &str) -> Result<()> {
+    let Some(Contact { id, number_version, .. }) = find(conn, community, holder)? else { return Ok(()) };
+    let next = roll_contacts::number_version.eq(number_version.saturating_add(1));
+    diesel::update(roll_contacts::table.find(&id)).set(next).execute(conn)?;
+    Ok(())
+}
+
+/// The phone numbers of one right holder.
+pub fn find(conn: &mut Connection, community: &str, holder: &str) -> Result<Option<Contact>> {
+    let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community)).filter(roll_contacts::holder.eq(holder));
+    Ok(rows.select(Contact::as_select()).first(conn).optional()?)
+}
+
+/// Returns the phone numbers of the given right holders.
+pub fn list_by_holders(conn: &mut Connection, community: &str, holders: &[String]) -> Result<Vec<Contact>> {
+    let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community));
+    Ok(rows.filter(roll_contacts::holder.eq_any(holders)).select(Contact::as_select()).load(conn)?)
+}
+
+/// The id and right holder of each contact of a community.
+pub fn holders(conn: &mut Connection, community: &str) -> Result<Vec<(String, String)>> {
+    let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community));
+    Ok(rows.select((roll_contacts::id, roll_contacts::holder)).load(conn)?)
+}
+
+/// The right holders whose number for SMS was changed at `since` or later, each with the last change.
+pub fn list_changed_since(conn: &mut Connection, community: &str, since: Millis) -> Result<Vec<(String, Millis)>> {
+    let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community));
+    let rows = rows.filter(roll_contacts::number_changed_at.ge(since));
+    Ok(rows.select((roll_contacts::holder, roll_contacts::number_changed_at.assume_not_null())).load(conn)?)
+}

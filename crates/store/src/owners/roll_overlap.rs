@@ -1,0 +1,32 @@
+//! Decisions about voters who have some, but not all, of their right holders in common.
+
+use crate::base::prelude::*;
+use crate::base::schema::roll_overlaps;
+use crate::{Connection, Millis, Result};
+
+/// A decision about two voters who have right holders in common. Only the latest decision for a pair applies.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = roll_overlaps, treat_none_as_default_value = false)]
+pub struct OverlapDecisionRow {
+    /// UUIDv7.
+    pub id: String,
+    pub community_id: String,
+    /// Identifies the pair of voters. It is a digest of the right holders of both voters.
+    pub pair: String,
+    /// The reason why the two voters stay separate. It is sealed.
+    pub reason: String,
+    /// The account that decided it.
+    pub decided_by: String,
+    pub decided_at: Millis,
+}
+
+pub fn add(conn: &mut Connection, decision: &OverlapDecisionRow) -> Result<()> {
+    diesel::insert_into(roll_overlaps::table).values(decision).execute(conn)?;
+    Ok(())
+}
+
+/// All decisions of a community, oldest first.
+pub fn all(conn: &mut Connection, community: &str) -> Result<Vec<OverlapDecisionRow>> {
+    let rows = roll_overlaps::table.filter(roll_overlaps::community_id.eq(community)).order(roll_overlaps::id);
+    Ok(rows.select(OverlapDecisionRow::as_select()).load(conn)?)
+}

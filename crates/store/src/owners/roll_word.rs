@@ -1,0 +1,38 @@
+//! Saved replacements for words in a community's roll files.
+
+use crate::base::prelude::*;
+use crate::base::schema::roll_words;
+use crate::{Connection, Result};
+
+/// A saved rule that replaces a word in imported roll files.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = roll_words, treat_none_as_default_value = false)]
+pub struct WordReplacement {
+    /// The id (UUIDv7) of the import decision that created this replacement.
+    pub id: String,
+    pub community_id: String,
+    /// The import in which the replacement was chosen.
+    pub import_id: String,
+    /// The name of the roll field to which the replacement applies.
+    pub field: String,
+    /// The word as written in the file.
+    pub word: String,
+    /// The replacement text.
+    pub meaning: String,
+}
+
+/// The saved replacements of a community, oldest first.
+pub fn all(conn: &mut Connection, community: &str) -> Result<Vec<WordReplacement>> {
+    let rows = roll_words::table.filter(roll_words::community_id.eq(community));
+    Ok(rows.order(roll_words::id).select(WordReplacement::as_select()).load(conn)?)
+}
+
+pub fn add(conn: &mut Connection, replacement: &WordReplacement) -> Result<()> {
+    diesel::insert_into(roll_words::table).values(replacement).execute(conn)?;
+    Ok(())
+}
+
+/// Deletes a replacement. Returns whether it existed.
+pub fn delete(conn: &mut Connection, community: &str, id: &str) -> Result<bool> {
+    Ok(diesel::delete(roll_words::table.find(id).filter(roll_words::community_id.eq(community))).execute(conn)? == 1)
+}

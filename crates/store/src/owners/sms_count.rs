@@ -1,0 +1,87 @@
+//! Counts the SMS that were sent, by day, estate and part of the budget.
+
+use diesel::dsl::sql;
+use diesel::sql_types::BigInt;
+
+use crate::base::budget_limit::SERVICE_SCOPE;
+use crate::base::prelude::*;
+use crate::base::schema::sms_counts::{self, dsl};
+use crate::{Connection, Result, column_enum, column_plus};
+
+column_enum! {
+    /// A part of the SMS budget. No message can use the part of another.
+    pub enum Share {
+        /// Codes for voters who have shown their slip.
+        VotingCodes,
+        /// Tells people what was done in their name, such as a ballot or a changed phone number.
+        Warnings,
+        /// Slips, reminders, decisions and tests, and all messages of a rehearsal.
+        Notices,
+        /// Codes for visitors who name a person on the roll.
+        OwnerCodes,
+        /// Codes and notices of petitions, to numbers that the service knows.
+        Petitions,
+        /// Codes of petitions, to numbers that a visitor has typed.
+        TypedCodes,
+        /// Codes for the staff's accounts.
+        SignIn,
+        /// The operator's alerts and tests.
+        Operator,
+    }
+}
+
+/// The shares whose counts are never shown for one estate.
+pub const PETITION_SHARES: [Share; 2] = [Share::Petitions, Share::TypedCodes];
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = sms_counts)]
+pub struct SmsCount {
+    /// Days since 1970, in China.
+    pub day: i64,
+    /// A community's id, or [`SERVICE_SCOPE`].
+    pub scope: String,
+    pub share: Share,
+    pub sent: i64,
+}
+
+/// Adds to a count and locks it. Returns whether it is new, or `StoreError::Duplicate` if two transactions begin it at once.
+pub fn add(conn: &mut Connection, day: i64, scope: &str, share: Share, sent: i64) -> Result<bool> {
+    let row = sms_counts::table.filter(dsl::day.eq(day)).filter(dsl::scope.eq(scope)).filter(dsl::share.eq(share));
+    if diesel::update(row).set(dsl::sent.eq(column_plus(dsl::sent, sent))).execute(conn)? == 1 {
+        return Ok(false);
+    }
+    diesel::insert_into(sms_counts::table).values(SmsCount { day, scope: scope.to_owned(), share, sent }).execute(conn)?;
+    Ok(true)
+}
+
+/// The counts of one day for an estate or for the service.
+pub fn list_for(conn: &mut Connection, day: i64, scope: &str) -> Result<Vec<SmsCount>> {
+    let rows = sms_counts::table.filter(dsl::day.eq(day)).filter(dsl::scope.eq(scope));
+    Ok(rows.select(SmsCount::as_select()).load(conn)?)
+}
+
+/// The counts of one day that have reached `min_sent`.
+pub fn list_large(conn: &mut Connection, day: i64, min_sent: i64) -> Result<Vec<SmsCount>> {
+    let rows = sms_counts::table.filter(dsl::day.eq(day)).filter(dsl::sent.ge(min_sent));
+    Ok(rows.select(SmsCount::as_select()).load(conn)?)
+}
+
+/// All messages of the service from the day `first` to the day `last`.
+pub fn sum_service(conn: &mut Connection, (first, last): (i64, i64)) -> Result<i64> {
+    let rows = sms_counts::table.filter(dsl::scope.eq(SERVICE_SCOPE)).filter(dsl::day.ge(first)).filter(dsl::day.le(last));
+    Ok(rows.select(sql::<BigInt>("CAST(coalesce(sum(sent), 0) AS BIGINT)")).get_result(conn)?)
+}
+
+/// The messages of each of these estates from the day `first` to the day `last`, without those of petitions.
+pub fn sum_estates(conn: &mut Connection, estates: &[&str], (first, last): (i64, i64)) -> Result<Vec<(String, i64)>> {
+    let rows = sms_counts::table.filter(dsl::scope.eq_any(estates)).filter(dsl::day.ge(first)).filter(dsl::day.le(last));
+    let rows = rows.filter(dsl::share.ne_all(PETITION_SHARES)).group_by(dsl::scope);
+    Ok(rows.select((dsl::scope, sql::<BigInt>("CAST(sum(sent) AS BIGINT)"))).load(conn)?)
+}
+
+/// Deletes the estates' counts of petitions before this day.
+pub fn delete_petition_counts(conn: &mut Connection, before: i64) -> Result<()> {
+    let rows = sms_counts::table.filter(dsl::day.lt(before)).filter(dsl::scope.ne(SERVICE_SCOPE));
+    diesel::delete(rows.filter(dsl::share.eq_any(PETITION_SHARES))).execute(conn)?;
+    Ok(())
+}

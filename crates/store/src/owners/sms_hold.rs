@@ -1,0 +1,62 @@
+//! The reasons for which the SMS provider takes no messages.
+
+use crate::base::prelude::*;
+use crate::base::schema::sms_holds;
+use crate::owners::message::Topic;
+use crate::{Connection, Millis, Result, TextEnum as _, column_enum};
+
+column_enum! {
+    /// What the operator has to put right.
+    pub enum HoldReason { Balance, Account, Keys, Permission, Clock, DailyLimit, Signature, TestSignature, Template, NoTemplateId }
+}
+
+/// A hold on all messages, or on those of one template.
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = sms_holds, treat_none_as_default_value = false)]
+pub struct Hold {
+    /// The template's name; empty if all messages are held.
+    pub template: String,
+    /// The kind of the notices that use the template. It is text, because a newer instance may know more kinds.
+    pub topic: Option<String>,
+    pub reason: HoldReason,
+    /// The provider's error code; empty if the provider was not asked.
+    pub code: String,
+    pub since: Millis,
+    /// When the next message is tried.
+    pub retry_at: Millis,
+}
+
+impl Hold {
+    pub const fn covers_all(&self) -> bool {
+        self.template.is_empty()
+    }
+
+    pub fn covers(&self, topic: Topic) -> bool {
+        self.covers_all() || self.topic.as_deref() == Some(topic.as_str())
+    }
+}
+
+/// Returns the holds whose next try is after `cutoff`, the hold on all messages first.
+pub fn list(conn: &mut Connection, cutoff: Millis) -> Result<Vec<Hold>> {
+    let rows = sms_holds::table.filter(sms_holds::retry_at.gt(cutoff)).order(sms_holds::template);
+    Ok(rows.select(Hold::as_select()).load(conn)?)
+}
+
+/// Stores a hold. One that exists keeps its beginning.
+pub fn save(conn: &mut Connection, hold: &Hold) -> Result<()> {
+    let change = (sms_holds::reason.eq(hold.reason), sms_holds::code.eq(&hold.code), sms_holds::retry_at.eq(hold.retry_at));
+    if diesel::update(sms_holds::table.find(&hold.template)).set(change).execute(conn)? == 0 {
+        diesel::insert_into(sms_holds::table).values(hold).execute(conn)?;
+    }
+    Ok(())
+}
+
+/// Deletes the hold on all messages and the hold on this template. Returns how many there were.
+pub fn delete(conn: &mut Connection, template: &str) -> Result<usize> {
+    Ok(diesel::delete(sms_holds::table.filter(sms_holds::template.eq_any(["", template]))).execute(conn)?)
+}
+
+pub fn delete_all(conn: &mut Connection) -> Result<()> {
+    diesel::delete(sms_holds::table).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,58 @@
+//! Messages whose delivery report is fetched from the SMS provider.
+
+use crate::base::prelude::*;
+use crate::base::schema::sms_reports;
+use crate::{Connection, Millis, Result};
+
+/// A message that a provider took.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = sms_reports, treat_none_as_default_value = false)]
+pub struct Report {
+    /// The message's id.
+    pub id: String,
+    pub community_id: String,
+    /// The sealed phone number. It is deleted when the report has come.
+    pub phone: Option<String>,
+    /// The provider's own id of the message. It can be empty.
+    pub reference: String,
+    pub sent_at: Millis,
+    /// When the provider is asked next, or the row is deleted.
+    pub due_at: Millis,
+}
+
+pub fn add(conn: &mut Connection, report: &Report) -> Result<()> {
+    diesel::insert_into(sms_reports::table).values(report).execute(conn)?;
+    Ok(())
+}
+
+/// Returns the row that has been due the longest.
+pub fn first_due(conn: &mut Connection, now: Millis) -> Result<Option<Report>> {
+    let rows = sms_reports::table.filter(sms_reports::due_at.le(now)).order(sms_reports::due_at);
+    Ok(rows.select(Report::as_select()).first(conn).optional()?)
+}
+
+/// Moves a row's due time. Returns false if another instance did so first.
+pub fn postpone(conn: &mut Connection, old: &Report, due_at: Millis) -> Result<bool> {
+    let row = sms_reports::table.find(&old.id).filter(sms_reports::due_at.eq(old.due_at));
+    Ok(diesel::update(row).set(sms_reports::due_at.eq(due_at)).execute(conn)? == 1)
+}
+
+/// Deletes the phone number. The rest of the row is due for deletion at `due_at`.
+pub fn forget_phone(conn: &mut Connection, id: &str, due_at: Millis) -> Result<()> {
+    let change = (sms_reports::phone.eq(None::<&str>), sms_reports::due_at.eq(due_at));
+    diesel::update(sms_reports::table.find(id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// Deletes the due rows of messages that were sent at `cutoff` or before.
+pub fn delete_old(conn: &mut Connection, now: Millis, cutoff: Millis) -> Result<()> {
+    let rows = sms_reports::table.filter(sms_reports::due_at.le(now)).filter(sms_reports::sent_at.le(cutoff));
+    diesel::delete(rows).execute(conn)?;
+    Ok(())
+}
+
+/// Returns those of `references` that belong to a stored message.
+pub fn known_references(conn: &mut Connection, references: &[&str]) -> Result<Vec<String>> {
+    let rows = sms_reports::table.filter(sms_reports::reference.eq_any(references.iter().copied()));
+    Ok(rows.select(sms_reports::reference).load(conn)?)
+}

@@ -1,0 +1,76 @@
+//! What became of the latest attempts to send a message, across all estates.
+
+use diesel::dsl::min;
+
+use crate::base::prelude::*;
+use crate::base::schema::sms_results;
+use crate::{Connection, Millis, Result, column_enum};
+
+column_enum! {
+    /// Who had the message: the provider or gateway when it is sent, then the carrier.
+    pub enum Leg { Sending, Delivery }
+}
+
+column_enum! {
+    pub enum LegOutcome {
+        /// It was accepted, or delivered.
+        Passed,
+        /// It was refused, or reported as undelivered.
+        Failed,
+        /// The provider or gateway was not reached, or had a fault of its own.
+        Unanswered,
+    }
+}
+
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = sms_results, treat_none_as_default_value = false)]
+pub struct SmsResult {
+    /// The message's id if the provider accepted it, so that the report finds this row.
+    pub id: String,
+    pub leg: Leg,
+    pub at: Millis,
+    pub outcome: LegOutcome,
+    /// The provider's or the carrier's error code. It can be empty.
+    pub code: String,
+    /// One byte of a keyed digest: enough to tell a few phones apart, and too little to find one.
+    pub phone_tag: String,
+    /// Whether a failure may be due to the number alone, which a visitor can choose.
+    pub concerns_number: bool,
+}
+
+pub fn add(conn: &mut Connection, result: &SmsResult) -> Result<()> {
+    diesel::insert_into(sms_results::table).values(result).execute(conn)?;
+    Ok(())
+}
+
+pub fn find_phone_tag(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+    Ok(sms_results::table.find(id).select(sms_results::phone_tag).first(conn).optional()?)
+}
+
+/// Returns up to `limit` results after `cutoff`, the newest first.
+pub fn list_latest(conn: &mut Connection, leg: Leg, cutoff: Millis, limit: i64) -> Result<Vec<SmsResult>> {
+    let rows = sms_results::table.filter(sms_results::leg.eq(leg)).filter(sms_results::at.gt(cutoff));
+    Ok(rows.order(sms_results::at.desc()).limit(limit).select(SmsResult::as_select()).load(conn)?)
+}
+
+/// When the first attempt was made after which no attempt got an answer. `None` if the latest one got one.
+pub fn find_silence_start(conn: &mut Connection) -> Result<Option<Millis>> {
+    let attempts = sms_results::table.filter(sms_results::leg.eq(Leg::Sending));
+    let answered = attempts.filter(sms_results::outcome.ne(LegOutcome::Unanswered));
+    let answered_at: Option<Millis> = answered.order(sms_results::at.desc()).select(sms_results::at).first(conn).optional()?;
+    Ok(attempts.filter(sms_results::at.gt(answered_at.unwrap_or(0))).select(min(sms_results::at)).first(conn)?)
+}
+
+/// Deletes the results up to `cutoff`.
+pub fn delete_old(conn: &mut Connection, cutoff: Millis) -> Result<()> {
+    let rows = sms_results::table.filter(sms_results::leg.eq_any([Leg::Sending, Leg::Delivery]));
+    diesel::delete(rows.filter(sms_results::at.le(cutoff))).execute(conn)?;
+    Ok(())
+}
+
+/// Deletes the attempts in which a message was not accepted.
+pub fn delete_failed_attempts(conn: &mut Connection) -> Result<()> {
+    let rows = sms_results::table.filter(sms_results::leg.eq(Leg::Sending));
+    diesel::delete(rows.filter(sms_results::outcome.ne(LegOutcome::Passed))).execute(conn)?;
+    Ok(())
+}

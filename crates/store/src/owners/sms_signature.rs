@@ -1,0 +1,34 @@
+//! What the SMS provider last said of the signature's filing with the carriers. There is one row at most.
+
+use crate::base::prelude::*;
+use crate::base::schema::sms_signatures;
+use crate::{Connection, Millis, Result};
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = sms_signatures, treat_none_as_default_value = false)]
+pub struct SignatureState {
+    pub signature: String,
+    /// A JSON list of the carriers with which it is not filed.
+    pub faults: String,
+    /// When the provider is asked next.
+    pub due_at: Millis,
+}
+
+pub fn find(conn: &mut Connection) -> Result<Option<SignatureState>> {
+    Ok(sms_signatures::table.select(SignatureState::as_select()).first(conn).optional()?)
+}
+
+pub fn add(conn: &mut Connection, state: &SignatureState) -> Result<()> {
+    diesel::insert_into(sms_signatures::table).values(state).execute(conn)?;
+    Ok(())
+}
+
+pub fn delete(conn: &mut Connection) -> Result<()> {
+    diesel::delete(sms_signatures::table).execute(conn)?;
+    Ok(())
+}
+
+pub fn make_due(conn: &mut Connection) -> Result<()> {
+    diesel::update(sms_signatures::table).set(sms_signatures::due_at.eq(0)).execute(conn)?;
+    Ok(())
+}

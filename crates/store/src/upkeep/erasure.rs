@@ -1,0 +1,93 @@
+//! Announced and finished erasures, and the legal holds that block them.
+
+use crate::base::prelude::*;
+use crate::base::schema::{erasure_holds, erasures};
+use crate::{Connection, Millis, Result, column_enum};
+
+column_enum! {
+    /// The kinds of data to erase, in the order in which they must be erased.
+    #[derive(PartialOrd, Ord)]
+    pub enum Kind {
+        Poll,
+        /// The personal data in a named list or a petition.
+        List,
+        Roll,
+        Import,
+        Claim,
+        Issue,
+    }
+}
+
+/// An announced or completed erasure of a poll's or a named list's personal data, of a roll version, or of an import.
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = erasures, treat_none_as_default_value = false)]
+pub struct Erasure {
+    /// The id of the poll, list, roll or import to erase.
+    pub subject: String,
+    pub community_id: String,
+    pub kind: Kind,
+    pub due_at: Millis,
+    pub done_at: Option<Millis>,
+}
+
+/// A legal hold: during a dispute, none of the community's data is erased.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = erasure_holds)]
+pub struct LegalHold {
+    /// The community's id.
+    pub id: String,
+    /// The reason for the hold, encrypted.
+    pub reason: String,
+    pub placed_at: Millis,
+    /// Whether a supervisor placed the hold or took it over. The committee can then neither change nor lift it.
+    pub by_supervisor: bool,
+}
+
+/// Records that an erasure has been announced.
+pub fn add(conn: &mut Connection, erasure: &Erasure) -> Result<()> {
+    diesel::insert_into(erasures::table).values(erasure).execute(conn)?;
+    Ok(())
+}
+
+/// All erasures of a community, the earliest first.
+pub fn list(conn: &mut Connection, community: &str) -> Result<Vec<Erasure>> {
+    let rows = erasures::table.filter(erasures::community_id.eq(community)).order((erasures::due_at, erasures::subject));
+    Ok(rows.select(Erasure::as_select()).load(conn)?)
+}
+
+/// Whether this poll, list, roll version or import was erased.
+pub fn is_erased(conn: &mut Connection, subject: &str) -> Result<bool> {
+    Ok(erasures::table.find(subject).filter(erasures::done_at.is_not_null()).count().get_result::<i64>(conn)? > 0)
+}
+
+/// Marks an erasure as done.
+pub fn finish(conn: &mut Connection, subject: &str, now: Millis) -> Result<()> {
+    diesel::update(erasures::table.find(subject)).set(erasures::done_at.eq(now)).execute(conn)?;
+    Ok(())
+}
+
+/// Cancels an announced erasure that is not done yet.
+pub fn cancel(conn: &mut Connection, subject: &str) -> Result<()> {
+    diesel::delete(erasures::table.find(subject).filter(erasures::done_at.is_null())).execute(conn)?;
+    Ok(())
+}
+
+/// Cancels the announced erasures of all communities.
+pub(crate) fn cancel_all(conn: &mut Connection) -> Result<()> {
+    diesel::delete(erasures::table.filter(erasures::done_at.is_null())).execute(conn)?;
+    Ok(())
+}
+
+pub fn find_hold(conn: &mut Connection, community: &str) -> Result<Option<LegalHold>> {
+    Ok(erasure_holds::table.find(community).select(LegalHold::as_select()).first(conn).optional()?)
+}
+
+pub fn add_hold(conn: &mut Connection, hold: &LegalHold) -> Result<()> {
+    diesel::insert_into(erasure_holds::table).values(hold).execute(conn)?;
+    Ok(())
+}
+
+/// Removes a legal hold. Returns whether it existed.
+pub fn remove_hold(conn: &mut Connection, community: &str) -> Result<bool> {
+    Ok(diesel::delete(erasure_holds::table.find(community)).execute(conn)? == 1)
+}

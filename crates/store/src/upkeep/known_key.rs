@@ -1,0 +1,94 @@
+//! The keys on which the stored data depend, and samples of what they have sealed.
+
+use diesel::sql_types::Text;
+
+use crate::base::prelude::*;
+use crate::base::schema::{known_keys, roll_contacts, rolls};
+use crate::upkeep::sealed::Column;
+use crate::{Connection, Result};
+
+/// How the id of the key begins by which owners are found.
+pub const LOOKUP_PREFIX: &str = "lookup.";
+
+/// A key of the secrets file that this database needs.
+#[derive(Queryable, Selectable, Insertable, Debug, Clone)]
+#[diesel(table_name = known_keys, treat_none_as_default_value = false)]
+pub struct KnownKey {
+    /// The section of the secrets file, a dot, and the key's name.
+    pub id: String,
+    /// A digest of the key. `None` if no service has had a key that opens all that is stored under this name.
+    pub fingerprint: Option<String>,
+}
+
+#[derive(QueryableByName)]
+struct TextRow {
+    #[diesel(sql_type = Text)]
+    value: String,
+}
+
+#[derive(QueryableByName)]
+struct IdRange {
+    #[diesel(sql_type = Text)]
+    first_id: String,
+    #[diesel(sql_type = Text)]
+    last_id: String,
+}
+
+pub fn list(conn: &mut Connection) -> Result<Vec<KnownKey>> {
+    Ok(known_keys::table.order(known_keys::id).select(KnownKey::as_select()).load(conn)?)
+}
+
+pub fn replace_all(conn: &mut Connection, keys: &[KnownKey]) -> Result<()> {
+    diesel::delete(known_keys::table).execute(conn)?;
+    for key in keys {
+        diesel::insert_into(known_keys::table).values(key).execute(conn)?;
+    }
+    Ok(())
+}
+
+/// The table and the quoted column. Both are constants of the program.
+fn split_name(column: Column) -> (&'static str, String) {
+    let (table, name) = column.name.split_once('.').unwrap_or_default();
+    (table, format!("\"{name}\""))
+}
+
+/// The first and the last id under each key's name. This reads the whole column.
+pub fn list_ends_by_key(conn: &mut Connection, column: Column) -> Result<Vec<String>> {
+    let (table, name) = split_name(column);
+    // A key's name has at most 32 characters, and a dot follows it.
+    let key = match conn {
+        Connection::Postgres(_) => format!("split_part(substr({name}, 1, 33), '.', 1)"),
+        Connection::Sqlite(_) => format!("substr({name}, 1, instr({name}, '.'))"),
+    };
+    let sql = format!("SELECT min(id) AS first_id, max(id) AS last_id FROM {table} WHERE {name} IS NOT NULL GROUP BY {key}");
+    let ranges: Vec<IdRange> = diesel::sql_query(sql).load(conn)?;
+    Ok(ranges.into_iter().flat_map(|range| [range.first_id, range.last_id]).collect())
+}
+
+/// The first and the last id of a column.
+pub fn list_ends(conn: &mut Connection, column: Column) -> Result<Vec<String>> {
+    let ((table, name), mut ids) = (split_name(column), Vec::new());
+    for order in ["ASC", "DESC"] {
+        let sql = format!("SELECT id AS value FROM {table} WHERE {name} IS NOT NULL ORDER BY id {order} LIMIT 1");
+        let rows: Vec<TextRow> = diesel::sql_query(sql).load(conn)?;
+        ids.extend(rows.into_iter().map(|row| row.value));
+    }
+    Ok(ids)
+}
+
+pub fn find_sealed(conn: &mut Connection, column: Column, id: &str) -> Result<Option<String>> {
+    let (table, name) = split_name(column);
+    let sql = format!("SELECT {name} AS value FROM {table} WHERE id = $1 AND {name} IS NOT NULL");
+    let mut rows: Vec<TextRow> = diesel::sql_query(sql).bind::<Text, _>(id).load(conn)?;
+    Ok(rows.pop().map(|row| row.value))
+}
+
+/// Whether any estate has a roll, whose owners are found by keyed digests.
+pub fn has_roll(conn: &mut Connection) -> Result<bool> {
+    Ok(rolls::table.select(rolls::id).first::<String>(conn).optional()?.is_some())
+}
+
+/// One of those digests. It begins with the name of its key.
+pub fn find_holder_digest(conn: &mut Connection) -> Result<Option<String>> {
+    Ok(roll_contacts::table.order(roll_contacts::id).select(roll_contacts::holder).first(conn).optional()?)
+}

@@ -1,0 +1,11 @@
+//! Queries across all areas: erasure, overviews, resealing, and moving data.
+
+pub mod alert;
+pub mod erasure;
+pub mod known_key;
+pub mod moving;
+pub mod overview;
+pub mod sealed;
+pub mod task;
+pub mod transfer;
+pub mod wipe;

@@ -1,0 +1,95 @@
+//! The state of a move from SQLite to PostgreSQL. Both databases store it.
+
+use diesel::connection::SimpleConnection as _;
+use diesel::sql_types::{BigInt, Text};
+
+use crate::base::prelude::*;
+use crate::base::schema::{accounts, communities, moves};
+use crate::{Connection, Result, column_enum};
+
+column_enum! {
+    /// The state of this database in a move.
+    pub enum MoveState {
+        /// This is the target database, and the move is not finished.
+        MovingIn = "awaited",
+        /// This is the target database, and the move is finished.
+        MovedIn = "arrived",
+        /// This is the source database, and its data were moved out.
+        MovedOut = "left",
+    }
+}
+
+#[derive(Queryable, Selectable, Insertable, Debug, Clone)]
+#[diesel(table_name = moves)]
+pub struct Move {
+    pub id: String,
+    pub state: MoveState,
+}
+
+/// A table that marks a target before it has the service's tables, because making those takes long enough to be interrupted.
+const EARLY_MARK: &str = "move_begun";
+
+#[derive(QueryableByName)]
+struct TableCount {
+    #[diesel(sql_type = BigInt)]
+    found: i64,
+}
+
+fn has_table(conn: &mut Connection, name: &str) -> Result<bool> {
+    let sql = match conn {
+        Connection::Postgres(_) => "SELECT count(to_regclass($1)) AS found",
+        Connection::Sqlite(_) => "SELECT count(*) AS found FROM sqlite_master WHERE type = 'table' AND name = ?",
+    };
+    let count: TableCount = diesel::sql_query(sql).bind::<Text, _>(name).get_result(conn)?;
+    Ok(count.found > 0)
+}
+
+fn is_in_use(conn: &mut Connection) -> Result<bool> {
+    Ok(has_table(conn, "accounts")? && has_accounts_or_estates(conn)?)
+}
+
+/// Marks a target that may have no tables yet, unless it is in use.
+pub fn set_early_mark(target: &mut Connection) -> Result<()> {
+    if is_in_use(target)? {
+        return Ok(());
+    }
+    Ok(target.batch_execute(&format!("CREATE TABLE IF NOT EXISTS {EARLY_MARK} ()"))?)
+}
+
+/// A mark does not count in a database that a running service has filled meanwhile.
+pub fn has_early_mark(conn: &mut Connection) -> Result<bool> {
+    Ok(has_table(conn, EARLY_MARK)? && !is_in_use(conn)?)
+}
+
+pub fn clear_early_mark(target: &mut Connection) -> Result<()> {
+    if has_table(target, EARLY_MARK)? {
+        target.batch_execute(&format!("DROP TABLE {EARLY_MARK}"))?;
+    }
+    Ok(())
+}
+
+/// The move in which this database took part. There is at most one. The database need not be migrated.
+pub fn find(conn: &mut Connection) -> Result<Option<Move>> {
+    if !has_table(conn, "moves")? {
+        return Ok(None);
+    }
+    Ok(moves::table.select(Move::as_select()).first(conn).optional()?)
+}
+
+pub fn save(conn: &mut Connection, id: &str, state: MoveState) -> Result<()> {
+    diesel::delete(moves::table).execute(conn)?;
+    diesel::insert_into(moves::table).values(Move { id: id.to_owned(), state }).execute(conn)?;
+    Ok(())
+}
+
+/// Removes the `MovedOut` state, so that the service can start on this database again.
+pub(crate) fn clear_moved_out_state(conn: &mut Connection) -> Result<()> {
+    diesel::delete(moves::table.filter(moves::state.eq(MoveState::MovedOut))).execute(conn)?;
+    Ok(())
+}
+
+/// Whether the database has any account or estate.
+pub fn has_accounts_or_estates(conn: &mut Connection) -> Result<bool> {
+    Ok(accounts::table.select(accounts::id).first::<String>(conn).optional()?.is_some()
+        || communities::table.select(communities::id).first::<String>(conn).optional()?.is_some())
+}

@@ -1,0 +1,176 @@
+//! Queries for an office's overview. Each query covers many estates or polls at once.
+
+use diesel::dsl::{count_star, min, sql};
+use diesel::sql_types::Bool;
+use yepiao_assembly::course::Phase;
+
+use crate::accounts::invitation::Grant;
+use crate::accounts::membership::Role;
+use crate::base::prelude::*;
+use crate::base::schema::{
+    duty_ticks, erasures, invitations, issues, memberships, objections, openings, petitions, poll_agendas, poll_origins,
+    poll_voters, polls, rolls, terms, trustee_boards, turnouts, voter_lists,
+};
+use crate::governance::duty_tick::DutyHolder;
+use crate::governance::issue::IssueState;
+use crate::governance::petition::PetitionRow;
+use crate::governance::term::TermRow;
+use crate::owners::roll::Version;
+use crate::voting::poll::Poll;
+use crate::voting::poll_agenda::PollAgenda;
+use crate::{Connection, Millis, Result};
+
+const IS_NEWEST_ROLL_SQL: &str =
+    "rolls.number = (SELECT max(other.number) FROM rolls other WHERE other.community_id = rolls.community_id AND other.complete)";
+const IS_NEWEST_TERM_SQL: &str =
+    "terms.number = (SELECT max(other.number) FROM terms other WHERE other.community_id = terms.community_id)";
+
+/// A duty that its holder has marked as done.
+#[derive(Queryable)]
+pub struct TickRow {
+    pub community_id: String,
+    pub party: DutyHolder,
+    pub duty: String,
+    pub subject: String,
+}
+
+/// The stored totals of a poll that has opened. Areas are in 0.01 m².
+#[derive(Queryable)]
+pub struct TurnoutRow {
+    pub poll_id: String,
+    pub people: i64,
+    pub area: i64,
+    pub entitled_people: i64,
+    pub entitled_area: i64,
+}
+
+/// A community's issues in one state.
+#[derive(Queryable)]
+pub struct IssueBacklog {
+    pub community_id: String,
+    pub state: IssueState,
+    pub count: i64,
+    /// The earliest of their days for an answer.
+    pub earliest_due: Option<String>,
+}
+
+/// How far some polls are prepared for their voting.
+pub struct Preparations {
+    /// The polls whose trustees are named, and whether those have made their keys.
+    pub trustees: Vec<(String, bool)>,
+    /// The polls whose voters are locked.
+    pub with_voters: Vec<String>,
+    /// The polls in which a voter has no credential yet.
+    pub without_credentials: Vec<String>,
+    /// The polls in which everything is locked.
+    pub prepared: Vec<String>,
+}
+
+pub fn newest_rolls(conn: &mut Connection, communities: &[&str]) -> Result<Vec<Version>> {
+    let rows = rolls::table.filter(rolls::community_id.eq_any(communities)).filter(sql::<Bool>(IS_NEWEST_ROLL_SQL));
+    Ok(rows.select(Version::as_select()).load(conn)?)
+}
+
+pub fn newest_terms(conn: &mut Connection, communities: &[&str]) -> Result<Vec<TermRow>> {
+    let rows = terms::table.filter(terms::community_id.eq_any(communities)).filter(sql::<Bool>(IS_NEWEST_TERM_SQL));
+    Ok(rows.select(TermRow::as_select()).load(conn)?)
+}
+
+/// The same polls as [`super::task::active_poll_ids`], for several communities, unordered.
+pub fn active_polls(conn: &mut Connection, communities: &[&str]) -> Result<Vec<Poll>> {
+    let erasure_query = erasures::table
+        .filter(erasures::community_id.eq_any(communities))
+        .filter(erasures::done_at.is_not_null())
+        .select(erasures::subject);
+    let rows = polls::table
+        .filter(polls::community_id.eq_any(communities))
+        .filter(polls::state.ne_all([Phase::Filed, Phase::Cancelled]))
+        .filter(polls::id.ne_all(erasure_query));
+    Ok(rows.select(Poll::as_select()).load(conn)?)
+}
+
+/// The community and the account of each chair, the one appointed last in front.
+pub fn list_chairs(conn: &mut Connection, communities: &[&str]) -> Result<Vec<(String, String)>> {
+    let rows = memberships::table.filter(memberships::community_id.eq_any(communities)).filter(memberships::role.eq(Role::Chair));
+    let rows = rows.order((memberships::granted_at.desc(), memberships::account_id));
+    Ok(rows.select((memberships::community_id, memberships::account_id)).load(conn)?)
+}
+
+/// The ids of the given communities that have a valid invitation for this role.
+pub fn list_communities_inviting(
+    conn: &mut Connection,
+    communities: &[&str],
+    role: Role,
+    now: Millis,
+) -> Result<Vec<Option<String>>> {
+    let rows = invitations::table
+        .filter(invitations::community_id.eq_any(communities))
+        .filter(invitations::role.eq(Grant::Role(role)))
+        .filter(invitations::ended.is_null())
+        .filter(invitations::expires_at.gt(now));
+    Ok(rows.select(invitations::community_id).load(conn)?)
+}
+
+pub fn handed_in_petitions(conn: &mut Connection, communities: &[&str]) -> Result<Vec<PetitionRow>> {
+    let rows = petitions::table.filter(petitions::community_id.eq_any(communities)).filter(petitions::handed_in_at.is_not_null());
+    Ok(rows.select(PetitionRow::as_select()).load(conn)?)
+}
+
+pub fn list_duty_ticks(conn: &mut Connection, communities: &[&str]) -> Result<Vec<TickRow>> {
+    let rows = duty_ticks::table.filter(duty_ticks::community_id.eq_any(communities));
+    Ok(rows.select((duty_ticks::community_id, duty_ticks::party, duty_ticks::duty, duty_ticks::subject)).load(conn)?)
+}
+
+/// Counts each community's issues that are new, and those in hand. Covers the same issue states as
+/// [`crate::governance::issue::load_overdue_backlog`].
+pub fn count_issues(conn: &mut Connection, communities: &[&str]) -> Result<Vec<IssueBacklog>> {
+    let rows = issues::table
+        .filter(issues::community_id.eq_any(communities))
+        .filter(issues::state.eq(IssueState::New).or(issues::state.eq(IssueState::Open).and(issues::list_id.is_null())));
+    let rows = rows.group_by((issues::community_id, issues::state)).order((issues::community_id, issues::state));
+    Ok(rows.select((issues::community_id, issues::state, count_star(), min(issues::due))).load(conn)?)
+}
+
+pub fn list_agendas(conn: &mut Connection, polls: &[&str]) -> Result<Vec<PollAgenda>> {
+    Ok(poll_agendas::table.filter(poll_agendas::poll_id.eq_any(polls)).select(PollAgenda::as_select()).load(conn)?)
+}
+
+/// Each of these polls that was begun on a petition, with the petition's id.
+pub fn list_petition_answers(conn: &mut Connection, polls: &[&str]) -> Result<Vec<(String, Option<String>)>> {
+    let rows = poll_origins::table.filter(poll_origins::poll_id.eq_any(polls)).filter(poll_origins::petition_id.is_not_null());
+    Ok(rows.select((poll_origins::poll_id, poll_origins::petition_id)).load(conn)?)
+}
+
+pub fn load_preparations(conn: &mut Connection, polls: &[&str]) -> Result<Preparations> {
+    let boards = trustee_boards::table.filter(trustee_boards::poll_id.eq_any(polls));
+    let lists = voter_lists::table.filter(voter_lists::poll_id.eq_any(polls)).filter(voter_lists::complete);
+    let waiting = poll_voters::table.filter(poll_voters::poll_id.eq_any(polls)).filter(poll_voters::point.is_null());
+    Ok(Preparations {
+        without_credentials: waiting.select(poll_voters::poll_id).distinct().load(conn)?,
+        trustees: boards.select((trustee_boards::poll_id, trustee_boards::list.is_not_null())).load(conn)?,
+        with_voters: lists.select(voter_lists::poll_id).load(conn)?,
+        prepared: openings::table.filter(openings::poll_id.eq_any(polls)).select(openings::poll_id).load(conn)?,
+    })
+}
+
+/// Counts the unanswered objections of each poll. Polls without any are left out.
+pub fn count_unanswered_objections(conn: &mut Connection, polls: &[&str]) -> Result<Vec<(String, i64)>> {
+    let rows = objections::table.filter(objections::poll_id.eq_any(polls)).filter(objections::answered_at.is_null());
+    Ok(rows.group_by(objections::poll_id).select((objections::poll_id, count_star())).load(conn)?)
+}
+
+pub fn poll_turnouts(conn: &mut Connection, polls: &[&str]) -> Result<Vec<TurnoutRow>> {
+    let rows = turnouts::table
+        .inner_join(voter_lists::table.on(voter_lists::poll_id.eq(turnouts::poll_id)))
+        .filter(turnouts::poll_id.eq_any(polls))
+        .filter(voter_lists::poll_id.eq_any(polls));
+    Ok(rows.select((turnouts::poll_id, turnouts::people, turnouts::area, voter_lists::people, voter_lists::area)).load(conn)?)
+}
+
+/// How many communities there are, without rehearsals. Both counts need only an index.
+pub fn count_estates(conn: &mut Connection) -> Result<i64> {
+    use crate::base::schema::communities;
+    let all: i64 = communities::table.count().get_result(conn)?;
+    let rehearsals: i64 = communities::table.filter(communities::rehearsal_of.is_not_null()).count().get_result(conn)?;
+    Ok(all.saturating_sub(rehearsals))
+}

@@ -1,0 +1,37 @@
+//! The rule for the order of the published candidates.
+
+use crate::base::prelude::*;
+use crate::base::schema::candidate_orders;
+use crate::{Connection, Result, column_enum};
+
+column_enum! {
+    /// How the candidates were ordered: by the surname's stroke count (姓氏笔画) or by a random draw.
+    pub enum OrderRule { Strokes, Draw }
+}
+
+/// How the published list of candidates was ordered.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = candidate_orders, treat_none_as_default_value = false)]
+pub struct Order {
+    pub poll_id: String,
+    pub rule: OrderRule,
+    /// Number of the draw, if a draw decided the order.
+    pub draw_seq: Option<i64>,
+    /// The groups of names whose order the rule does not decide, as a JSON array.
+    pub undecided: String,
+    /// The reason given for the order of tied names.
+    pub reason: Option<String>,
+    /// JSON array of nomination ids, in order.
+    pub nominations: String,
+}
+
+pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<Order>> {
+    Ok(candidate_orders::table.find(poll).select(Order::as_select()).first(conn).optional()?)
+}
+
+/// Stores the order. Replaces an earlier one.
+pub fn save_order(conn: &mut Connection, order: &Order) -> Result<()> {
+    diesel::delete(candidate_orders::table.find(&order.poll_id)).execute(conn)?;
+    diesel::insert_into(candidate_orders::table).values(order).execute(conn)?;
+    Ok(())
+}

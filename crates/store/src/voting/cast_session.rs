@@ -1,0 +1,159 @@
+//! Voting sessions and used nonces.
+
+use diesel::dsl::exists;
+use yepiao_election::rules::Identification;
+
+use crate::base::prelude::*;
+use crate::base::schema::{cast_sessions, mandates, slips, used_nonces};
+use crate::voting::mandate::MandateKind;
+use crate::{Connection, Millis, Result, load_where_in, plus_one};
+
+#[derive(Queryable, Selectable, Insertable, Clone)]
+#[diesel(table_name = cast_sessions, treat_none_as_default_value = false)]
+pub struct CastSession {
+    /// SHA-256 of the session secret. The secret itself is kept by the voter's browser.
+    pub id: String,
+    pub poll_id: String,
+    /// The voter's number.
+    pub number: i64,
+    /// The public credential. The voter has proved possession of the matching private credential.
+    pub credential: String,
+    /// The slip with which the session began.
+    pub slip_id: String,
+    /// Digest of the slip's serial, in the form in which it appears in the poll's record.
+    pub serial_digest: String,
+    pub begun_at: Millis,
+    pub expires_at: Millis,
+    /// Keyed digest of the digits that the page shows to a witness.
+    pub pairing: String,
+    /// Number of attempts to enter the pairing digits or the last four characters of the ID number.
+    pub attempts: i64,
+    /// How the voter's identity was verified.
+    pub level: Option<Identification>,
+    /// JSON array of the witnesses' names.
+    pub attested_by: String,
+    /// When the voter was identified.
+    pub confirmed_at: Option<Millis>,
+    /// Digest of the reference that identifies this session to the real-name service.
+    pub reference: Option<String>,
+    /// When the real-name service reported a person other than the voter.
+    pub another_at: Option<Millis>,
+}
+
+impl CastSession {
+    /// A shortened id for the audit log. It is long enough to tell sessions apart, but too short to access a session.
+    pub fn short_id(&self) -> String {
+        self.id.chars().take(8).collect()
+    }
+}
+
+pub fn is_nonce_used(conn: &mut Connection, digest: &str) -> Result<bool> {
+    Ok(diesel::select(exists(used_nonces::table.find(digest))).get_result(conn)?)
+}
+
+/// Marks a nonce as used. Returns `StoreError::Duplicate` if a concurrent request has already used it.
+pub fn mark_nonce_used(conn: &mut Connection, digest: &str, expires_at: Millis) -> Result<()> {
+    let row = (used_nonces::digest.eq(digest), used_nonces::expires_at.eq(expires_at));
+    diesel::insert_into(used_nonces::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+pub fn delete_expired(conn: &mut Connection, now: Millis) -> Result<()> {
+    diesel::delete(used_nonces::table.filter(used_nonces::expires_at.lt(now))).execute(conn)?;
+    diesel::delete(cast_sessions::table.filter(cast_sessions::expires_at.lt(now))).execute(conn)?;
+    Ok(())
+}
+
+pub fn delete_by_poll(conn: &mut Connection, poll: &str) -> Result<()> {
+    diesel::delete(cast_sessions::table.filter(cast_sessions::poll_id.eq(poll))).execute(conn)?;
+    Ok(())
+}
+
+pub fn add(conn: &mut Connection, session: &CastSession) -> Result<()> {
+    diesel::insert_into(cast_sessions::table).values(session).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<CastSession>> {
+    Ok(cast_sessions::table.find(id).select(CastSession::as_select()).first(conn).optional()?)
+}
+
+/// A session, with what decides whether and how its ballot is taken.
+pub struct SessionStanding {
+    pub session: CastSession,
+    pub is_slip_void: bool,
+    /// Whether the voter has a `help` mandate that is not withdrawn.
+    pub has_helper: bool,
+}
+
+/// Finds sessions by their ids, in no particular order.
+pub fn list_standings(conn: &mut Connection, ids: &[&str]) -> Result<Vec<SessionStanding>> {
+    // Subqueries for a single value are always index lookups. For `EXISTS`, PostgreSQL may read the rows of all polls instead.
+    let void_at = slips::table.filter(slips::id.eq(cast_sessions::slip_id)).select(slips::void_at).single_value();
+    let helper = mandates::table
+        .filter(mandates::poll_id.eq(cast_sessions::poll_id))
+        .filter(mandates::number.eq(cast_sessions::number))
+        .filter(mandates::kind.eq(MandateKind::Help))
+        .filter(mandates::withdrawn_at.is_null())
+        .select(mandates::id)
+        .single_value();
+    let rows = cast_sessions::table.select((cast_sessions::all_columns, void_at, helper));
+    let rows: Vec<(CastSession, Option<Millis>, Option<String>)> = load_where_in!(conn, rows, cast_sessions::id, ids);
+    let standings = rows.into_iter().map(|(session, void_at, helper)| SessionStanding {
+        session,
+        is_slip_void: void_at.is_some(),
+        has_helper: helper.is_some(),
+    });
+    Ok(standings.collect())
+}
+
+/// Finds a voting session by the digest of its reference.
+pub fn by_reference(conn: &mut Connection, reference: &str) -> Result<Option<CastSession>> {
+    let row = cast_sessions::table.filter(cast_sessions::reference.eq(reference));
+    Ok(row.select(CastSession::as_select()).first(conn).optional()?)
+}
+
+/// Returns a slip's latest sessions that are still waiting for the second factor.
+pub fn list_unconfirmed(conn: &mut Connection, slip: &str, now: Millis) -> Result<Vec<CastSession>> {
+    let rows = cast_sessions::table.filter(cast_sessions::slip_id.eq(slip)).filter(cast_sessions::confirmed_at.is_null());
+    let rows = rows.filter(cast_sessions::expires_at.gt(now)).order(cast_sessions::begun_at.desc()).limit(8);
+    Ok(rows.select(CastSession::as_select()).load(conn)?)
+}
+
+/// Increments the attempt counter before the input is checked. Returns whether this attempt is allowed.
+pub fn increment_attempts(conn: &mut Connection, id: &str, max: i64) -> Result<bool> {
+    let row = cast_sessions::table.find(id).filter(cast_sessions::attempts.lt(max));
+    Ok(diesel::update(row).set(cast_sessions::attempts.eq(plus_one(cast_sessions::attempts))).execute(conn)? == 1)
+}
+
+/// Sets a new reference for the real-name service. Returns whether the session is still waiting for the second factor.
+pub fn set_reference(conn: &mut Connection, id: &str, reference: &str) -> Result<bool> {
+    let row = cast_sessions::table.find(id).filter(cast_sessions::confirmed_at.is_null());
+    let change = (cast_sessions::reference.eq(reference), cast_sessions::another_at.eq(None::<Millis>));
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}
+
+/// Records that the real-name service identified somebody other than the session's voter. Returns false if the session has a new
+/// reference or was confirmed in the meantime.
+pub fn mark_identity_mismatch(conn: &mut Connection, reference: &str, now: Millis) -> Result<bool> {
+    let row = cast_sessions::table.filter(cast_sessions::reference.eq(reference)).filter(cast_sessions::confirmed_at.is_null());
+    Ok(diesel::update(row).set(cast_sessions::another_at.eq(now)).execute(conn)? == 1)
+}
+
+/// Marks the session's voter as identified. Returns false if that was done before.
+pub fn confirm(
+    conn: &mut Connection,
+    id: &str,
+    (level, attested_by): (Identification, &str),
+    now: Millis,
+    expires_at: Millis,
+) -> Result<bool> {
+    let row = cast_sessions::table.find(id).filter(cast_sessions::confirmed_at.is_null());
+    let change = (
+        cast_sessions::level.eq(level),
+        cast_sessions::attested_by.eq(attested_by),
+        cast_sessions::confirmed_at.eq(now),
+        cast_sessions::expires_at.eq(expires_at),
+    );
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}

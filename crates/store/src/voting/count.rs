@@ -1,0 +1,196 @@
+//! Counts of polls: the encrypted sums, the trustees' submissions and the results.
+
+use diesel::sql_types::{BigInt, Bool, Text};
+
+use crate::base::prelude::*;
+use crate::base::schema::{closing_signatures, counts, results, trustee_shares};
+use crate::{Connection, Millis, Result, plus_one};
+
+/// The progress of counting a poll's votes.
+#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
+#[diesel(table_name = counts, treat_none_as_default_value = false)]
+pub struct Count {
+    pub poll_id: String,
+    /// Number of submissions by trustees. Transactions update this column to lock the count's row.
+    pub handed_in: i64,
+    /// The count sheet of the paper ballots, `paper.json`.
+    pub sheet: String,
+    pub begun_at: Millis,
+    /// The encrypted tally with one vote per voter, canonical JSON.
+    pub people_tally: Option<String>,
+    /// The encrypted tally weighted by area, canonical JSON.
+    pub area_tally: Option<String>,
+    /// Number of ballots in the encrypted tallies.
+    pub ballots: Option<i64>,
+    /// Total area of the voters whose ballots are in the encrypted tallies, in 0.01 m².
+    pub area: Option<i64>,
+    /// The closing statement that the trustees sign.
+    pub statement: Option<String>,
+    /// When the sums were computed.
+    pub(crate) tallied_at: Option<Millis>,
+    /// When the closing statement reached the required number of signatures.
+    pub signed_at: Option<Millis>,
+    /// When the required number of trustees' shares was reached.
+    pub complete_at: Option<Millis>,
+}
+
+/// A trustee's submission.
+#[derive(Debug, Clone, Queryable)]
+pub struct SubmissionRow {
+    /// The trustee's number.
+    pub place: i64,
+    /// The trustee's signature or share, exactly as it was submitted.
+    pub text: String,
+    pub at: Millis,
+}
+
+/// The encrypted tallies (by people and by area), together with the closing statement.
+#[derive(Debug, Clone, AsChangeset)]
+#[diesel(table_name = counts)]
+pub struct Tally {
+    /// The encrypted tally with one vote per voter, canonical JSON.
+    pub people_tally: String,
+    /// The encrypted tally weighted by area, canonical JSON.
+    pub area_tally: String,
+    /// Number of ballots in the encrypted tallies.
+    pub ballots: i64,
+    /// Total area of the voters whose ballots are in the sums, in 0.01 m².
+    pub area: i64,
+    /// The closing statement that the trustees sign.
+    pub statement: String,
+}
+
+/// The result of a count.
+#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
+#[diesel(table_name = results, treat_none_as_default_value = false)]
+pub struct Outcome {
+    pub poll_id: String,
+    /// Number of log entries in the record.
+    pub size: i64,
+    /// The decrypted tally with one vote per voter, canonical JSON.
+    pub people: String,
+    /// The decrypted tally weighted by area, canonical JSON.
+    pub area: String,
+    /// The text of `certificate.jws`.
+    pub certificate: String,
+    /// SHA-256 of the record, hexadecimal.
+    pub record: String,
+    pub counted_at: Millis,
+    /// Whether the record has the revised README files, which explain what the totals can reveal.
+    pub revised_readme: bool,
+}
+
+/// A closed poll whose count waits for nobody.
+#[derive(QueryableByName)]
+pub struct DueCount {
+    #[diesel(sql_type = Text)]
+    pub poll_id: String,
+    #[diesel(sql_type = Bool)]
+    pub is_begun: bool,
+    #[diesel(sql_type = Bool)]
+    pub is_tallied: bool,
+}
+
+const DUE_COUNTS_SQL: &str = "
+    SELECT polls.id AS poll_id, counts.poll_id IS NOT NULL AS is_begun, counts.statement IS NOT NULL AS is_tallied
+    FROM polls JOIN logs ON logs.poll_id = polls.id LEFT JOIN counts ON counts.poll_id = polls.id
+    WHERE polls.state = 'closed' AND CASE
+        WHEN counts.poll_id IS NOT NULL THEN counts.statement IS NULL OR counts.complete_at IS NOT NULL
+        WHEN logs.closed_at IS NULL THEN COALESCE(logs.extended_to, logs.ends_at) <= $1
+        ELSE EXISTS (SELECT 1 FROM paper_counts WHERE paper_counts.poll_id = polls.id AND paper_counts.sheet IS NOT NULL)
+            OR (SELECT 1 FROM papers WHERE papers.poll_id = polls.id AND papers.returned_at IS NOT NULL LIMIT 1) IS NULL
+    END
+    ORDER BY polls.id";
+
+/// Lists the closed polls that wait neither for trustees nor for the tellers' count sheet. A log that still waits for envelopes
+/// is listed only if its voting ended at `ended_by` or before.
+pub fn list_due(conn: &mut Connection, ended_by: Millis) -> Result<Vec<DueCount>> {
+    Ok(diesel::sql_query(DUE_COUNTS_SQL).bind::<BigInt, _>(ended_by).load(conn)?)
+}
+
+/// Starts a count. Returns `StoreError::Duplicate` if the poll already has one.
+pub fn begin(conn: &mut Connection, poll: &str, sheet: &str, at: Millis) -> Result<()> {
+    let row = (counts::poll_id.eq(poll), counts::handed_in.eq(0), counts::sheet.eq(sheet), counts::begun_at.eq(at));
+    diesel::insert_into(counts::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<Count>> {
+    Ok(counts::table.find(poll).select(Count::as_select()).first(conn).optional()?)
+}
+
+/// Like [`find`], but locks the count until the transaction ends.
+pub fn lock(conn: &mut Connection, poll: &str) -> Result<Option<Count>> {
+    let update = diesel::update(counts::table.find(poll)).set(counts::handed_in.eq(plus_one(counts::handed_in)));
+    Ok(update.returning(counts::all_columns).get_result(conn).optional()?)
+}
+
+/// Stores the encrypted tallies (by people and by area). Returns false and changes nothing if they were already stored.
+pub fn save_tally(conn: &mut Connection, poll: &str, tally: &Tally, at: Millis) -> Result<bool> {
+    let row = counts::table.find(poll).filter(counts::statement.is_null());
+    Ok(diesel::update(row).set((tally, counts::tallied_at.eq(at))).execute(conn)? == 1)
+}
+
+/// Records that enough trustees have signed the closing statement.
+pub fn mark_signed(conn: &mut Connection, poll: &str, at: Millis) -> Result<()> {
+    diesel::update(counts::table.find(poll)).set(counts::signed_at.eq(at)).execute(conn)?;
+    Ok(())
+}
+
+/// Records that enough trustees have submitted shares.
+pub fn mark_complete(conn: &mut Connection, poll: &str, at: Millis) -> Result<()> {
+    diesel::update(counts::table.find(poll)).set(counts::complete_at.eq(at)).execute(conn)?;
+    Ok(())
+}
+
+/// Stores the result. Returns `StoreError::Duplicate` if a result already exists.
+pub fn save_outcome(conn: &mut Connection, outcome: &Outcome) -> Result<()> {
+    diesel::insert_into(results::table).values(outcome).execute(conn)?;
+    Ok(())
+}
+
+/// The result, if the poll is counted.
+pub fn outcome(conn: &mut Connection, poll: &str) -> Result<Option<Outcome>> {
+    Ok(results::table.find(poll).select(Outcome::as_select()).first(conn).optional()?)
+}
+
+/// When a poll's votes were counted. `None` until they are.
+pub fn find_counted_at(conn: &mut Connection, poll: &str) -> Result<Option<Millis>> {
+    Ok(results::table.find(poll).select(results::counted_at).first(conn).optional()?)
+}
+
+pub fn add_signature(conn: &mut Connection, poll: &str, submission: &SubmissionRow) -> Result<()> {
+    let row = (
+        closing_signatures::poll_id.eq(poll),
+        closing_signatures::place.eq(submission.place),
+        closing_signatures::signature.eq(&submission.text),
+        closing_signatures::at.eq(submission.at),
+    );
+    diesel::insert_into(closing_signatures::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+/// All signatures, ordered by trustee number.
+pub fn signatures(conn: &mut Connection, poll: &str) -> Result<Vec<SubmissionRow>> {
+    let rows = closing_signatures::table.filter(closing_signatures::poll_id.eq(poll)).order(closing_signatures::place);
+    let columns = (closing_signatures::place, closing_signatures::signature, closing_signatures::at);
+    Ok(rows.select(columns).load(conn)?)
+}
+
+pub fn add_share(conn: &mut Connection, poll: &str, submission: &SubmissionRow) -> Result<()> {
+    let row = (
+        trustee_shares::poll_id.eq(poll),
+        trustee_shares::place.eq(submission.place),
+        trustee_shares::share.eq(&submission.text),
+        trustee_shares::at.eq(submission.at),
+    );
+    diesel::insert_into(trustee_shares::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+/// All shares, ordered by trustee number.
+pub fn shares(conn: &mut Connection, poll: &str) -> Result<Vec<SubmissionRow>> {
+    let rows = trustee_shares::table.filter(trustee_shares::poll_id.eq(poll)).order(trustee_shares::place);
+    let columns = (trustee_shares::place, trustee_shares::share, trustee_shares::at);
+    Ok(rows.select(columns).load(conn)?)
+}

@@ -1,0 +1,76 @@
+//! Envelope entries that wait for a second teller, and the notes about envelopes that go into the poll's record.
+
+use crate::base::prelude::*;
+use crate::base::schema::{envelope_entries as entries, envelope_notes as notes};
+use crate::{Connection, Millis, Result, column_enum};
+
+column_enum! {
+    /// The teller's judgement of an envelope before it goes into the box.
+    pub enum EnvelopeVerdict {
+        /// The envelope is closed and signed, and the person who returned it is entitled to do so.
+        Valid = "sound",
+        /// Valid, and signed by the voter in person, although the voter has a proxy or guardian.
+        ByVoter,
+        /// Valid, and signed by a proxy or guardian.
+        ByAgent,
+        /// 未签名: not signed.
+        Unsigned,
+        /// 不是本人或代理人交的: not returned by the voter or a proxy.
+        NotTheVoter,
+        /// 封口破损: the seal is broken.
+        Torn,
+        /// 写错、污损: spoiled; the voter wants another paper.
+        Spoiled,
+        /// The envelope has some other defect.
+        Other,
+    }
+}
+
+impl EnvelopeVerdict {
+    pub const fn is_valid(self) -> bool {
+        matches!(self, Self::Valid | Self::ByVoter | Self::ByAgent)
+    }
+}
+
+/// One teller's entry for a returned envelope.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = entries, treat_none_as_default_value = false)]
+pub struct Entry {
+    pub paper_id: String,
+    pub account_id: String,
+    pub poll_id: String,
+    pub name: String,
+    /// The teller's judgement.
+    pub envelope: EnvelopeVerdict,
+    pub received_at: Millis,
+}
+
+/// Stores a teller's entry. It replaces that teller's earlier entry for the same envelope.
+pub fn save_entry(conn: &mut Connection, entry: &Entry) -> Result<()> {
+    diesel::delete(entries::table.find((&entry.paper_id, &entry.account_id))).execute(conn)?;
+    diesel::insert_into(entries::table).values(entry).execute(conn)?;
+    Ok(())
+}
+
+/// All pending entries of a poll.
+pub fn entries(conn: &mut Connection, poll: &str) -> Result<Vec<Entry>> {
+    let rows = entries::table.filter(entries::poll_id.eq(poll)).order((entries::paper_id, entries::account_id));
+    Ok(rows.select(Entry::as_select()).load(conn)?)
+}
+
+/// Deletes the tellers' entries for a paper ballot. Returns whether there were any.
+pub fn remove_entries(conn: &mut Connection, paper: &str) -> Result<bool> {
+    Ok(diesel::delete(entries::table.filter(entries::paper_id.eq(paper))).execute(conn)? > 0)
+}
+
+/// Inserts the note about the paper ballot at log index `idx`.
+pub fn add_note(conn: &mut Connection, poll: &str, idx: i64, document: &str) -> Result<()> {
+    let row = (notes::poll_id.eq(poll), notes::log_idx.eq(idx), notes::document.eq(document));
+    diesel::insert_into(notes::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+/// A poll's notes in the order of the log.
+pub fn notes(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
+    Ok(notes::table.filter(notes::poll_id.eq(poll)).order(notes::log_idx).select(notes::document).load(conn)?)
+}

@@ -1,0 +1,346 @@
+//! The public logs: their leaves, the Merkle tree and each voter's participation. `yepiao_flows::voting::log` decides which
+//! entries are allowed.
+
+use std::ops::Range;
+
+use diesel::dsl::exists;
+use diesel::query_builder::QueryFragment;
+use diesel::sql_types::{Array, BigInt, Text};
+use yepiao_election::log::leaf::State as LogState;
+use yepiao_election::log::rules::{ConflictRule, RevoteRule};
+
+use crate::base::connection::MultiBackend;
+use crate::base::prelude::*;
+use crate::base::schema::{ballots, clock, log_leaves, log_tiles, logs, participation, restored_logs, turnouts};
+use crate::base::together::execute_together;
+use crate::voting::ballot::{self, Ballot};
+use crate::{BATCH_SIZE, Connection, Millis, Result, column_plus, insert_many, load_where_in, plus_one};
+
+#[derive(Queryable, Selectable, Insertable, Clone)]
+#[diesel(table_name = logs, treat_none_as_default_value = false)]
+pub struct Log {
+    pub poll_id: String,
+    /// The log's name, in the form `<host>/<poll>`.
+    pub origin: String,
+    /// The election's fingerprint φ.
+    pub phi: String,
+    /// The rule that applies if a voter votes both on paper and electronically.
+    pub conflict: ConflictRule,
+    /// The rule that says whether a voter may vote again.
+    pub revote: RevoteRule,
+    /// Whether electronic ballots are accepted.
+    pub electronic: bool,
+    /// End of the voting.
+    pub ends_at: Millis,
+    /// The latest time to which the voting may be extended; `None` if it cannot be extended.
+    pub extend_until: Option<Millis>,
+    /// The new end time of the voting, if it was extended.
+    pub extended_to: Option<Millis>,
+    /// Number of leaves.
+    pub size: i64,
+    /// Roots of the Merkle tree's complete subtrees, hexadecimal.
+    pub parts: String,
+    /// Time of the last leaf.
+    pub last_at: Millis,
+    /// Time of the `close` entry.
+    pub closed_at: Option<Millis>,
+    /// Log index of the `sheet` entry. Despite the name and type, this is not a time.
+    pub sheet_at: Option<Millis>,
+    /// The poll's last logged state.
+    pub state: Option<LogState>,
+    /// [`lock`] increments it, because SQLite has no `FOR UPDATE`. Nothing reads it.
+    pub appended: i64,
+}
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = log_leaves, treat_none_as_default_value = false)]
+pub struct Leaf {
+    pub poll_id: String,
+    /// The leaf's index.
+    pub idx: i64,
+    /// The leaf's content, as canonical JSON.
+    pub leaf: String,
+    /// The leaf's hash in the Merkle tree, hexadecimal.
+    pub hash: String,
+}
+
+/// The participation of one voter according to the log.
+#[derive(Queryable, QueryableByName, Selectable, Insertable, AsChangeset, Clone)]
+#[diesel(table_name = participation, treat_none_as_default_value = false, treat_none_as_null = true)]
+pub struct Participation {
+    pub poll_id: String,
+    /// The voter's public credential.
+    pub credential: String,
+    /// Number of ballots that are not void.
+    pub ballots: i64,
+    /// Leaf index of the last ballot that is not void.
+    pub ballot_idx: Option<i64>,
+    /// Leaf index of the voter's paper ballot.
+    pub paper_idx: Option<i64>,
+}
+
+impl Participation {
+    /// Whether the voter has a ballot that is not void, electronic or on paper.
+    pub const fn took_part(&self) -> bool {
+        self.ballots > 0 || self.paper_idx.is_some()
+    }
+}
+
+/// What a batch of ballots adds, to any polls.
+#[derive(Default)]
+pub struct BallotRows {
+    pub leaves: Vec<Leaf>,
+    pub ballots: Vec<Ballot>,
+    /// The rows of the voters who do not have one yet.
+    pub participations: Vec<Participation>,
+    pub growths: Vec<Growth>,
+}
+
+/// How ballots have changed one log and its turnout.
+pub struct Growth {
+    pub poll_id: String,
+    /// The log's new [`Log::size`], [`Log::parts`] and [`Log::last_at`].
+    pub size: i64,
+    pub parts: String,
+    pub last_at: Millis,
+    /// The number and area (0.01 m²) of the voters who had not taken part before.
+    pub people: i64,
+    pub area: i64,
+}
+
+impl Growth {
+    fn build_changes(&self) -> (impl QueryFragment<MultiBackend>, impl QueryFragment<MultiBackend>) {
+        let head = (logs::size.eq(self.size), logs::parts.eq(&self.parts), logs::last_at.eq(self.last_at));
+        (diesel::update(logs::table.find(&self.poll_id)).set(head), build_turnout_change(&self.poll_id, self.people, self.area))
+    }
+}
+
+/// Inserts a new log.
+pub fn create(conn: &mut Connection, log: &Log) -> Result<()> {
+    diesel::insert_into(logs::table).values(log).execute(conn)?;
+    let zero_turnout = (turnouts::poll_id.eq(&log.poll_id), turnouts::people.eq(0), turnouts::area.eq(0));
+    diesel::insert_into(turnouts::table).values(zero_turnout).execute(conn)?;
+    Ok(())
+}
+
+/// Returns the number and area (0.01 m²) of the voters who have an electronic or paper ballot that is not void.
+pub fn turnout(conn: &mut Connection, poll: &str) -> Result<Option<(i64, i64)>> {
+    Ok(turnouts::table.find(poll).select((turnouts::people, turnouts::area)).first(conn).optional()?)
+}
+
+/// Adds to the turnout; negative numbers reduce it. The caller must have locked the log.
+pub fn add_turnout(conn: &mut Connection, poll: &str, people: i64, area: i64) -> Result<()> {
+    execute_together(conn, &[&build_turnout_change(poll, people, area)])
+}
+
+fn build_turnout_change(poll: &str, people: i64, area: i64) -> impl QueryFragment<MultiBackend> {
+    let change =
+        (turnouts::people.eq(column_plus(turnouts::people, people)), turnouts::area.eq(column_plus(turnouts::area, area)));
+    diesel::update(turnouts::table.find(poll)).set(change)
+}
+
+/// Stores a batch of ballots. The caller must have locked their logs.
+pub fn add_ballots(conn: &mut Connection, rows: &BallotRows) -> Result<()> {
+    // On a quiet service, most batches are one voter's first ballot.
+    if let ([leaf], [ballot], [voter], [growth]) = (&*rows.leaves, &*rows.ballots, &*rows.participations, &*rows.growths) {
+        let add_leaf = diesel::insert_into(log_leaves::table).values(leaf);
+        let add_ballot = diesel::insert_into(ballots::table).values(ballot);
+        let add_voter = diesel::insert_into(participation::table).values(voter);
+        let (head, turnout) = growth.build_changes();
+        return execute_together(conn, &[&add_leaf, &add_ballot, &add_voter, &head, &turnout]);
+    }
+    add_leaves(conn, &rows.leaves)?;
+    ballot::add(conn, &rows.ballots)?;
+    insert_many!(conn, participation::table, rows.participations);
+    save_growths(conn, &rows.growths)
+}
+
+/// `ANY` repeats what the joins say. Without it PostgreSQL reads the rows of all polls.
+const GROWTHS_SQL: &str = "
+    WITH growth AS (SELECT * FROM unnest($1, $2, $3, $4, $5, $6) AS growth (poll_id, size, parts, last_at, people, area)),
+    head AS (
+        UPDATE logs SET size = growth.size, parts = growth.parts, last_at = growth.last_at
+        FROM growth WHERE logs.poll_id = growth.poll_id AND logs.poll_id = ANY ($1)
+    )
+    UPDATE turnouts SET people = turnouts.people + growth.people, area = turnouts.area + growth.area
+    FROM growth WHERE turnouts.poll_id = growth.poll_id AND turnouts.poll_id = ANY ($1)";
+
+fn save_growths(conn: &mut Connection, growths: &[Growth]) -> Result<()> {
+    if let (Connection::Postgres(inner), [_, _, ..]) = (&mut *conn, growths) {
+        let texts = |field: fn(&Growth) -> &str| growths.iter().map(field).collect::<Vec<_>>();
+        let numbers = |field: fn(&Growth) -> i64| growths.iter().map(field).collect::<Vec<_>>();
+        let query = diesel::sql_query(GROWTHS_SQL)
+            .bind::<Array<Text>, _>(texts(|growth| &growth.poll_id))
+            .bind::<Array<BigInt>, _>(numbers(|growth| growth.size))
+            .bind::<Array<Text>, _>(texts(|growth| &growth.parts))
+            .bind::<Array<BigInt>, _>(numbers(|growth| growth.last_at))
+            .bind::<Array<BigInt>, _>(numbers(|growth| growth.people))
+            .bind::<Array<BigInt>, _>(numbers(|growth| growth.area));
+        diesel::RunQueryDsl::execute(query, inner)?;
+        return Ok(());
+    }
+    growths.iter().map(Growth::build_changes).try_for_each(|(head, turnout)| execute_together(conn, &[&head, &turnout]))
+}
+
+pub fn by_poll(conn: &mut Connection, poll: &str) -> Result<Option<Log>> {
+    Ok(logs::table.find(poll).select(Log::as_select()).first(conn).optional()?)
+}
+
+/// Returns the logs that these polls have, in no particular order.
+pub fn by_polls(conn: &mut Connection, polls: &[&str]) -> Result<Vec<Log>> {
+    let mut all = Vec::new();
+    for polls in polls.chunks(BATCH_SIZE) {
+        let rows: Vec<Log> = load_where_in!(conn, logs::table.select(Log::as_select()), logs::poll_id, polls);
+        all.extend(rows);
+    }
+    Ok(all)
+}
+
+/// Returns what can forbid a new entry: whether one of these logs waits for its checkpoint after a restore, and the latest time
+/// that the service has seen. It is one statement, because every batch of ballots asks.
+pub fn find_obstacles(conn: &mut Connection, polls: &[&str]) -> Result<(bool, Option<Millis>)> {
+    let waiting = restored_logs::table.filter(restored_logs::confirmed_at.is_null());
+    let seen_at = clock::table.select(clock::seen_at).single_value();
+    Ok(match polls {
+        [poll] => diesel::select((exists(waiting.filter(restored_logs::poll_id.eq(poll))), seen_at)).get_result(conn)?,
+        _ => diesel::select((exists(waiting.filter(restored_logs::poll_id.eq_any(polls))), seen_at)).get_result(conn)?,
+    })
+}
+
+/// Finds a log by its origin, `<host>/<poll>`.
+pub fn by_origin(conn: &mut Connection, origin: &str) -> Result<Option<Log>> {
+    Ok(logs::table.filter(logs::origin.eq(origin)).select(Log::as_select()).first(conn).optional()?)
+}
+
+/// Returns the logs that can still get new entries.
+pub fn list_active(conn: &mut Connection) -> Result<Vec<Log>> {
+    let ended = logs::state.eq_any([LogState::Filed, LogState::Cancelled]);
+    let rows = logs::table.filter(logs::state.is_null().or(diesel::dsl::not(ended.assume_not_null())));
+    Ok(rows.order(logs::poll_id).select(Log::as_select()).load(conn)?)
+}
+
+/// The polls that have a log.
+pub fn poll_ids(conn: &mut Connection) -> Result<Vec<String>> {
+    Ok(logs::table.order(logs::poll_id).select(logs::poll_id).load(conn)?)
+}
+
+/// Locks a log for appending until the transaction ends.
+pub fn lock(conn: &mut Connection, poll: &str) -> Result<Option<Log>> {
+    let update = diesel::update(logs::table.find(poll)).set(logs::appended.eq(plus_one(logs::appended)));
+    Ok(update.returning(logs::all_columns).get_result(conn).optional()?)
+}
+
+/// Like [`lock`], for those of these logs that no other transaction has locked. It does not wait.
+pub fn lock_free(conn: &mut Connection, polls: &[&str]) -> Result<Vec<Log>> {
+    // A transaction that writes has all of SQLite to itself.
+    let Connection::Postgres(inner) = conn else { return by_polls(conn, polls) };
+    let rows = logs::table.filter(logs::poll_id.eq_any(polls)).select(Log::as_select());
+    Ok(diesel::RunQueryDsl::load(rows.for_no_key_update().skip_locked(), inner)?)
+}
+
+/// Stores the new state of a log. The caller must have locked the log.
+pub fn update(conn: &mut Connection, log: &Log) -> Result<()> {
+    let change = (
+        logs::size.eq(log.size),
+        logs::parts.eq(&log.parts),
+        logs::last_at.eq(log.last_at),
+        logs::extended_to.eq(log.extended_to),
+        logs::closed_at.eq(log.closed_at),
+        logs::sheet_at.eq(log.sheet_at),
+        logs::state.eq(&log.state),
+    );
+    diesel::update(logs::table.find(&log.poll_id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+pub fn add_leaves(conn: &mut Connection, leaves: &[Leaf]) -> Result<()> {
+    insert_many!(conn, log_leaves::table, leaves);
+    Ok(())
+}
+
+/// Stores the Merkle root of a tile (256 leaves).
+pub fn add_tile(conn: &mut Connection, poll: &str, number: i64, hash: &str) -> Result<()> {
+    let row = (log_tiles::poll_id.eq(poll), log_tiles::number.eq(number), log_tiles::hash.eq(hash));
+    diesel::insert_into(log_tiles::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+pub fn leaf(conn: &mut Connection, poll: &str, idx: i64) -> Result<Option<Leaf>> {
+    Ok(log_leaves::table.find((poll, idx)).select(Leaf::as_select()).first(conn).optional()?)
+}
+
+/// Returns the leaves in `range`, ordered by index.
+pub fn leaves(conn: &mut Connection, poll: &str, range: Range<i64>) -> Result<Vec<Leaf>> {
+    let rows = log_leaves::table.filter(log_leaves::poll_id.eq(poll));
+    let rows = rows.filter(log_leaves::idx.ge(range.start)).filter(log_leaves::idx.lt(range.end));
+    Ok(rows.order(log_leaves::idx).select(Leaf::as_select()).load(conn)?)
+}
+
+/// Returns the hashes of the leaves in `range`, ordered by index.
+pub fn hashes(conn: &mut Connection, poll: &str, range: Range<i64>) -> Result<Vec<String>> {
+    let rows = log_leaves::table.filter(log_leaves::poll_id.eq(poll));
+    let rows = rows.filter(log_leaves::idx.ge(range.start)).filter(log_leaves::idx.lt(range.end));
+    Ok(rows.order(log_leaves::idx).select(log_leaves::hash).load(conn)?)
+}
+
+/// The Merkle roots of a range of tiles (256 leaves each), in order.
+pub fn tile_roots(conn: &mut Connection, poll: &str, range: Range<i64>) -> Result<Vec<String>> {
+    let rows = log_tiles::table.filter(log_tiles::poll_id.eq(poll));
+    let rows = rows.filter(log_tiles::number.ge(range.start)).filter(log_tiles::number.lt(range.end));
+    Ok(rows.order(log_tiles::number).select(log_tiles::hash).load(conn)?)
+}
+
+/// Returns a voter's participation row, if the voter has one.
+pub fn participation(conn: &mut Connection, poll: &str, credential: &str) -> Result<Option<Participation>> {
+    let row = participation::table.find((poll, credential)).select(Participation::as_select());
+    Ok(row.first(conn).optional()?)
+}
+
+/// Returns the participation rows that exist for these voters, given as poll and credential. A voter who is passed twice may be
+/// returned twice.
+pub fn participations(conn: &mut Connection, voters: &[(&str, String)]) -> Result<Vec<Participation>> {
+    if let (Connection::Postgres(inner), [_, _, ..]) = (&mut *conn, voters) {
+        // PostgreSQL plans this query before a poll has any rows. Without statistics, it would scan all of the poll's rows for
+        // each batch if we used a plain filter. A subquery with a limit forces an index lookup for each credential.
+        let query = diesel::sql_query(
+            "SELECT found.* FROM unnest($1, $2) AS wanted (poll, point), \
+             LATERAL (SELECT poll_id, credential, ballots, ballot_idx, paper_idx \
+             FROM participation WHERE poll_id = wanted.poll AND credential = wanted.point LIMIT 1) AS found",
+        );
+        let (polls, credentials): (Vec<&str>, Vec<&str>) = voters.iter().map(|(poll, point)| (*poll, point.as_str())).unzip();
+        return Ok(diesel::RunQueryDsl::load(query.bind::<Array<Text>, _>(polls).bind::<Array<Text>, _>(credentials), inner)?);
+    }
+    let mut all = Vec::new();
+    for voters in voters.chunk_by(|(poll, _), (next_poll, _)| poll == next_poll) {
+        let Some((poll, _)) = voters.first() else { continue };
+        let credentials: Vec<&str> = voters.iter().map(|(_, credential)| credential.as_str()).collect();
+        let rows = participation::table.filter(participation::poll_id.eq(poll)).select(Participation::as_select());
+        let rows: Vec<Participation> = load_where_in!(conn, rows, participation::credential, credentials.as_slice());
+        all.extend(rows);
+    }
+    Ok(all)
+}
+
+/// The public credentials of all voters who took part.
+pub fn voted_credentials(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
+    let rows = participation::table.filter(participation::poll_id.eq(poll));
+    let rows = rows.filter(participation::ballots.gt(0).or(participation::paper_idx.is_not_null()));
+    Ok(rows.select(participation::credential).load(conn)?)
+}
+
+/// The public credentials of the voters with a valid paper ballot.
+pub fn paper_voter_credentials(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
+    let rows = participation::table.filter(participation::poll_id.eq(poll)).filter(participation::paper_idx.is_not_null());
+    Ok(rows.select(participation::credential).load(conn)?)
+}
+
+/// Stores a voter's participation. `exists` says whether the row exists already.
+pub fn save_participation(conn: &mut Connection, row: &Participation, exists: bool) -> Result<()> {
+    if exists {
+        let old = participation::table.find((&row.poll_id, &row.credential));
+        diesel::update(old).set(row).execute(conn)?;
+    } else {
+        diesel::insert_into(participation::table).values(row).execute(conn)?;
+    }
+    Ok(())
+}

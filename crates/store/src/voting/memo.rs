@@ -1,0 +1,47 @@
+//! Staff notes about a poll.
+
+use crate::base::prelude::*;
+use crate::base::schema::memos;
+use crate::{Connection, Millis, Result, column_enum};
+
+column_enum! {
+    /// What a memo records.
+    pub enum MemoKind { BoxSeal, Boxes, BoxesInUse, Minutes, Office, Offline }
+}
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = memos, treat_none_as_default_value = false)]
+pub struct Memo {
+    /// UUIDv7.
+    pub id: String,
+    pub poll_id: String,
+    pub kind: MemoKind,
+    /// Position among the memos of this kind, from 0.
+    pub place: i64,
+    /// The memo's content, as sealed JSON.
+    pub content: String,
+    pub recorded_by: String,
+    pub recorded_at: Millis,
+}
+
+pub fn add(conn: &mut Connection, memo: &Memo) -> Result<()> {
+    diesel::insert_into(memos::table).values(memo).execute(conn)?;
+    Ok(())
+}
+
+/// A poll's memos of a kind, oldest first.
+pub fn list(conn: &mut Connection, poll: &str, kind: MemoKind) -> Result<Vec<Memo>> {
+    let rows = memos::table.filter(memos::poll_id.eq(poll)).filter(memos::kind.eq(kind));
+    Ok(rows.order(memos::place).select(Memo::as_select()).load(conn)?)
+}
+
+/// The same for many polls.
+pub fn list_of_polls(conn: &mut Connection, polls: &[&str], kind: MemoKind) -> Result<Vec<Memo>> {
+    let rows = memos::table.filter(memos::poll_id.eq_any(polls)).filter(memos::kind.eq(kind));
+    Ok(rows.order(memos::place).select(Memo::as_select()).load(conn)?)
+}
+
+pub fn remove(conn: &mut Connection, id: &str) -> Result<()> {
+    diesel::delete(memos::table.find(id)).execute(conn)?;
+    Ok(())
+}

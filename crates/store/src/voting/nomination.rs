@@ -1,0 +1,101 @@
+//! Nominations (自荐、推荐).
+
+use crate::base::prelude::*;
+use crate::base::schema::{nominations, polls};
+use crate::{Connection, Millis, Result, column_enum, plus_one};
+
+column_enum! {
+    pub enum NominationStatus { AwaitsConsent, InReview, Accepted, Rejected, Withdrawn }
+}
+
+column_enum! {
+    /// Who made a nomination.
+    pub enum OriginKind { SelfNominated, Owners, Body }
+}
+
+#[derive(Clone, Queryable, Selectable, Insertable)]
+#[diesel(table_name = nominations, treat_none_as_default_value = false)]
+pub struct Nomination {
+    /// UUIDv7.
+    pub id: String,
+    pub poll_id: String,
+    /// Row version, incremented on every update.
+    pub version: i64,
+    /// The nomination number. It has 8 characters, and the last one is a check character.
+    pub number: String,
+    /// SHA-256 of the secret that gives access to the nomination, hexadecimal.
+    pub secret_digest: String,
+    /// The lookup key that identifies the nominee as a right holder on the roll.
+    pub holder: String,
+    /// The staff account that has the same phone number as the nominee, if there is one.
+    pub account_id: Option<String>,
+    /// Who made the nomination.
+    pub origin: OriginKind,
+    pub standing: NominationStatus,
+    /// The nomination's content as sealed JSON. `None` once it has been erased.
+    pub content: Option<String>,
+    /// When it arrived.
+    pub created_at: Millis,
+}
+
+/// Inserts a nomination. Returns `StoreError::Duplicate` if its number is already taken.
+pub fn add(conn: &mut Connection, nomination: &Nomination) -> Result<()> {
+    diesel::insert_into(nominations::table).values(nomination).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<Nomination>> {
+    let row = nominations::table.find(id).filter(nominations::poll_id.eq(poll));
+    Ok(row.select(Nomination::as_select()).first(conn).optional()?)
+}
+
+/// Finds a nomination by number and digest of the secret. Both have to match.
+pub fn by_secret(conn: &mut Connection, number: &str, digest: &str) -> Result<Option<Nomination>> {
+    let row = nominations::table.filter(nominations::number.eq(number)).filter(nominations::secret_digest.eq(digest));
+    Ok(row.select(Nomination::as_select()).first(conn).optional()?)
+}
+
+pub fn by_number(conn: &mut Connection, number: &str) -> Result<Option<Nomination>> {
+    Ok(nominations::table.filter(nominations::number.eq(number)).select(Nomination::as_select()).first(conn).optional()?)
+}
+
+/// A right holder's nominations in a community's public polls, newest first, each with its poll's title.
+pub fn list_public_by_holder(conn: &mut Connection, community: &str, holder: &str) -> Result<Vec<(Nomination, String)>> {
+    let rows = nominations::table.filter(nominations::holder.eq(holder)).order(nominations::id.desc());
+    let rows: Vec<Nomination> = rows.select(Nomination::as_select()).load(conn)?;
+    if rows.is_empty() {
+        return Ok(Vec::new());
+    }
+    let public_polls = polls::table.filter(polls::community_id.eq(community)).filter(polls::public_since.is_not_null());
+    let titles: Vec<(String, String)> = public_polls.select((polls::id, polls::title)).load(conn)?;
+    let add_title = |row: Nomination| titles.iter().find(|(id, _)| *id == row.poll_id).map(|(_, title)| (row, title.clone()));
+    Ok(rows.into_iter().filter_map(add_title).collect())
+}
+
+/// Updates a nomination, unless it was changed since `nomination.version`. Returns whether it was updated.
+pub fn update(conn: &mut Connection, nomination: &Nomination) -> Result<bool> {
+    let row = nominations::table.find(&nomination.id).filter(nominations::version.eq(nomination.version));
+    let change = (
+        nominations::secret_digest.eq(&nomination.secret_digest),
+        nominations::account_id.eq(&nomination.account_id),
+        nominations::standing.eq(&nomination.standing),
+        nominations::content.eq(&nomination.content),
+        nominations::version.eq(plus_one(nominations::version)),
+    );
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}
+
+/// All nominations of a poll, oldest first.
+pub fn all(conn: &mut Connection, poll: &str) -> Result<Vec<Nomination>> {
+    page(conn, poll, "", i64::MAX)
+}
+
+/// Up to `limit` nominations of a poll with an id greater than `after`, ordered by id.
+pub fn page(conn: &mut Connection, poll: &str, after: &str, limit: i64) -> Result<Vec<Nomination>> {
+    let rows = nominations::table.filter(nominations::poll_id.eq(poll)).filter(nominations::id.gt(after));
+    Ok(rows.order(nominations::id).limit(limit).select(Nomination::as_select()).load(conn)?)
+}
+
+pub fn by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Nomination>> {
+    Ok(nominations::table.filter(nominations::id.eq_any(ids.iter().copied())).select(Nomination::as_select()).load(conn)?)
+}

@@ -1,0 +1,176 @@
+//! Notices, and records of where they were posted.
+
+use yepiao_assembly::notice::Kind as NoticeKind;
+use yepiao_assembly::notice::posting::Seen;
+use yepiao_assembly::relay::Enterer;
+
+use crate::base::prelude::*;
+use crate::base::schema::{notices, polls, postings};
+use crate::{Connection, Millis, Result, plus_one};
+
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = notices, treat_none_as_default_value = false)]
+pub struct Notice {
+    /// UUIDv7.
+    pub id: String,
+    pub poll_id: String,
+    /// Row version, incremented on every update.
+    pub version: i64,
+    pub kind: NoticeKind,
+    /// The text as JSON; canonical JSON once the notice is frozen.
+    pub text: String,
+    /// JSON array of the places where it must be posted.
+    pub places: String,
+    /// SHA-256 of the frozen text, hexadecimal.
+    pub digest: Option<String>,
+    /// Digest of the notice that this one corrects.
+    pub corrects: Option<String>,
+    pub created_at: Millis,
+    pub created_by: String,
+    pub frozen_at: Option<Millis>,
+    /// The account that froze it.
+    pub frozen_by: Option<String>,
+    /// The role that froze it, if it does not speak for a body that signs it (代录).
+    pub relayed_by: Option<Enterer>,
+}
+
+/// The result of checking whether a notice is posted at a location. Rows are never changed ([`crate::base::guards`]).
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = postings, treat_none_as_default_value = false)]
+pub struct Posting {
+    /// UUIDv7.
+    pub id: String,
+    pub notice_id: String,
+    /// The location that was checked.
+    pub place: String,
+    /// Whether the notice was found at this location.
+    pub seen: Seen,
+    /// When the location was checked.
+    pub at: Millis,
+    pub recorded_at: Millis,
+    pub recorded_by: String,
+    /// The photo's file id.
+    pub photo_id: String,
+    /// SHA-256 of the photo, hexadecimal.
+    pub photo_digest: String,
+}
+
+pub fn add(conn: &mut Connection, notice: &Notice) -> Result<()> {
+    diesel::insert_into(notices::table).values(notice).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<Notice>> {
+    let row = notices::table.find(id).filter(notices::poll_id.eq(poll));
+    Ok(row.select(Notice::as_select()).first(conn).optional()?)
+}
+
+/// The frozen notice with this digest.
+pub fn by_digest(conn: &mut Connection, digest: &str) -> Result<Option<Notice>> {
+    let row = notices::table.filter(notices::digest.eq(digest));
+    Ok(row.select(Notice::as_select()).first(conn).optional()?)
+}
+
+/// Returns a page of a poll's notices with an id greater than `after`, oldest first. `only_frozen` excludes drafts.
+pub fn page(conn: &mut Connection, poll: &str, only_frozen: bool, after: &str, limit: i64) -> Result<Vec<Notice>> {
+    let rows = notices::table.filter(notices::poll_id.eq(poll)).filter(notices::id.gt(after));
+    let rows = rows.order(notices::id).limit(limit).select(Notice::as_select());
+    if only_frozen { Ok(rows.filter(notices::digest.is_not_null()).load(conn)?) } else { Ok(rows.load(conn)?) }
+}
+
+/// The frozen notices of one kind in these polls, and all their postings, oldest first.
+pub fn list_frozen_with_postings(conn: &mut Connection, polls: &[&str], kind: NoticeKind) -> Result<(Vec<Notice>, Vec<Posting>)> {
+    let frozen = || {
+        notices::table.filter(notices::poll_id.eq_any(polls)).filter(notices::kind.eq(kind)).filter(notices::digest.is_not_null())
+    };
+    let rows = postings::table.filter(postings::notice_id.eq_any(frozen().select(notices::id))).order(postings::id);
+    Ok((frozen().select(Notice::as_select()).load(conn)?, rows.select(Posting::as_select()).load(conn)?))
+}
+
+/// A frozen notice without its text.
+#[derive(Queryable)]
+pub struct FrozenNotice {
+    pub id: String,
+    pub poll_id: String,
+    pub digest: String,
+    pub frozen_at: Millis,
+    /// When its poll became public.
+    pub public_since: Option<Millis>,
+    pub poll_title: String,
+    pub kind: NoticeKind,
+    /// Digest of the notice that this one corrects.
+    pub corrects: Option<String>,
+}
+
+/// The frozen notices of all polls of a community.
+pub fn list_frozen(conn: &mut Connection, community: &str) -> Result<Vec<FrozenNotice>> {
+    let rows = notices::table.inner_join(polls::table.on(polls::id.eq(notices::poll_id)));
+    let rows = rows.filter(polls::community_id.eq(community)).filter(notices::digest.is_not_null());
+    let (digest, frozen_at) = (notices::digest.assume_not_null(), notices::frozen_at.assume_not_null());
+    let columns =
+        (notices::id, notices::poll_id, digest, frozen_at, polls::public_since, polls::title, notices::kind, notices::corrects);
+    Ok(rows.select(columns).load(conn)?)
+}
+
+/// Whether another poll of the community has a frozen notice of this kind.
+pub fn is_frozen_in_other_poll(conn: &mut Connection, community: &str, poll: &str, kind: NoticeKind) -> Result<bool> {
+    let other_polls = polls::table.filter(polls::community_id.eq(community)).filter(polls::id.ne(poll)).select(polls::id);
+    let rows = notices::table.filter(notices::poll_id.eq_any(other_polls)).filter(notices::kind.eq(kind));
+    Ok(rows.filter(notices::digest.is_not_null()).select(notices::id).first::<String>(conn).optional()?.is_some())
+}
+
+/// The posting locations of a poll's newest notice.
+pub fn latest_locations(conn: &mut Connection, poll: &str) -> Result<Option<String>> {
+    let rows = notices::table.filter(notices::poll_id.eq(poll)).order(notices::id.desc());
+    Ok(rows.select(notices::places).first(conn).optional()?)
+}
+
+/// Digests of the frozen notices that correct this one.
+pub fn corrections(conn: &mut Connection, digest: &str) -> Result<Vec<String>> {
+    let rows = notices::table.filter(notices::corrects.eq(digest)).order(notices::id);
+    Ok(rows.filter(notices::digest.is_not_null()).select(notices::digest.assume_not_null()).load(conn)?)
+}
+
+/// Updates a draft's text and locations, unless it was changed since `notice.version`. Returns whether it was updated.
+pub fn update(conn: &mut Connection, notice: &Notice) -> Result<bool> {
+    let row = notices::table.find(&notice.id).filter(notices::version.eq(notice.version)).filter(notices::digest.is_null());
+    let change =
+        (notices::text.eq(&notice.text), notices::places.eq(&notice.places), notices::version.eq(plus_one(notices::version)));
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}
+
+/// Freezes a draft with its text and mark, unless the row was changed since `notice.version`. Returns whether it was frozen.
+pub fn freeze(conn: &mut Connection, notice: &Notice, digest: &str, at: Millis, account: &str) -> Result<bool> {
+    let row = notices::table.find(&notice.id).filter(notices::version.eq(notice.version)).filter(notices::digest.is_null());
+    let change = (
+        notices::text.eq(&notice.text),
+        notices::digest.eq(digest),
+        notices::frozen_at.eq(at),
+        notices::frozen_by.eq(account),
+        notices::relayed_by.eq(notice.relayed_by),
+        notices::version.eq(plus_one(notices::version)),
+    );
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}
+
+/// Deletes a draft, unless it was changed since `version`. Returns whether it was deleted.
+pub fn discard(conn: &mut Connection, id: &str, version: i64) -> Result<bool> {
+    let row = notices::table.find(id).filter(notices::version.eq(version)).filter(notices::digest.is_null());
+    Ok(diesel::delete(row).execute(conn)? == 1)
+}
+
+pub fn add_posting(conn: &mut Connection, posting: &Posting) -> Result<()> {
+    diesel::insert_into(postings::table).values(posting).execute(conn)?;
+    Ok(())
+}
+
+/// Returns a page of a notice's postings with an id greater than `after`, oldest first.
+pub fn postings(conn: &mut Connection, notice: &str, after: &str, limit: i64) -> Result<Vec<Posting>> {
+    let rows = postings::table.filter(postings::notice_id.eq(notice)).filter(postings::id.gt(after));
+    Ok(rows.order(postings::id).limit(limit).select(Posting::as_select()).load(conn)?)
+}
+
+pub fn posting(conn: &mut Connection, notice: &str, id: &str) -> Result<Option<Posting>> {
+    let row = postings::table.find(id).filter(postings::notice_id.eq(notice));
+    Ok(row.select(Posting::as_select()).first(conn).optional()?)
+}

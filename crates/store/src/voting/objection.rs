@@ -1,0 +1,164 @@
+//! Objections (异议) to what a poll publishes.
+
+use yepiao_assembly::course::Phase;
+
+use crate::base::prelude::*;
+use crate::base::schema::{objections, polls};
+use crate::{Connection, Millis, Result, column_enum, plus_one};
+
+column_enum! {
+    /// The answer to an objection.
+    pub enum ObjectionDecision { Upheld, Partly, Rejected }
+}
+
+column_enum! {
+    /// What an objection is about.
+    pub enum ObjectionTopic {
+        /// 名册: the objection is about the roll.
+        Roll,
+        /// 候选人: the objection is about the candidates.
+        Candidates,
+        /// 公告: the objection is about a notice.
+        Notice,
+        /// 我没投过: the objector is recorded as having voted, but did not.
+        Ballot,
+        /// 结果: the objection is about the result.
+        Result,
+    }
+}
+
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = objections, treat_none_as_default_value = false)]
+pub struct Objection {
+    /// UUIDv7.
+    pub id: String,
+    pub poll_id: String,
+    /// The objection's number, from 1, in order of arrival.
+    pub number: i64,
+    /// Row version, incremented on every update.
+    pub version: i64,
+    pub about: ObjectionTopic,
+    /// The poll's state when the objection was received.
+    pub state: Phase,
+    /// When it arrived.
+    pub at: Millis,
+    /// The objector's masked name, such as `王**`.
+    pub masked_name: String,
+    /// Name, address and contact data as sealed JSON.
+    pub person: String,
+    /// The sealed text.
+    pub text: String,
+    /// When it was last answered, or else withdrawn. Until then it holds up the poll.
+    pub answered_at: Option<Millis>,
+    pub decision: Option<ObjectionDecision>,
+    /// A summary that can be published.
+    pub summary: Option<String>,
+    pub answer: Option<String>,
+    /// The most people that the objection could affect. Set only for objections made after the announcement.
+    pub disputed_people: Option<i64>,
+    /// The largest area that the objection could affect, in 0.01 m².
+    pub disputed_area: Option<i64>,
+}
+
+impl Objection {
+    /// When the objector withdrew it, unless the staff have answered it all the same.
+    pub fn withdrawn_at(&self) -> Option<Millis> {
+        self.answered_at.filter(|_| self.decision.is_none())
+    }
+
+    /// Whether it waits for its answer and the objector has added to it. Nothing else changes such a row.
+    pub const fn has_additions(&self) -> bool {
+        self.answered_at.is_none() && self.version > 1
+    }
+}
+
+/// Reserves the next objection number. Locks the poll until the transaction ends.
+pub fn reserve_next_number(conn: &mut Connection, poll: &str) -> Result<Option<i64>> {
+    let update = diesel::update(polls::table.find(poll))
+        .set(polls::next_objection.eq(plus_one(polls::next_objection)))
+        .returning(polls::next_objection);
+    let next: Option<i64> = update.get_result(conn).optional()?;
+    Ok(next.map(|next| next.saturating_sub(1)))
+}
+
+pub fn add(conn: &mut Connection, objection: &Objection) -> Result<()> {
+    diesel::insert_into(objections::table).values(objection).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Objection>> {
+    Ok(objections::table.find(id).select(Objection::as_select()).first(conn).optional()?)
+}
+
+pub fn by_number(conn: &mut Connection, poll: &str, number: i64) -> Result<Option<Objection>> {
+    let row = objections::table.filter(objections::poll_id.eq(poll)).filter(objections::number.eq(number));
+    Ok(row.select(Objection::as_select()).first(conn).optional()?)
+}
+
+/// Returns a page of objections after number `after`. `answered` selects only answered or only unanswered ones.
+pub fn page(conn: &mut Connection, poll: &str, answered: Option<bool>, after: i64, limit: i64) -> Result<Vec<Objection>> {
+    let rows = objections::table
+        .filter(objections::poll_id.eq(poll))
+        .filter(objections::number.gt(after))
+        .order(objections::number)
+        .limit(limit)
+        .select(Objection::as_select());
+    Ok(match answered {
+        None => rows.load(conn)?,
+        Some(true) => rows.filter(objections::answered_at.is_not_null()).load(conn)?,
+        Some(false) => rows.filter(objections::answered_at.is_null()).load(conn)?,
+    })
+}
+
+/// Stores an answer, unless the objection was changed since `objection.version`. Returns whether it was stored.
+pub fn save_answer(conn: &mut Connection, objection: &Objection) -> Result<bool> {
+    let row = objections::table.find(&objection.id).filter(objections::version.eq(objection.version));
+    let change = (
+        objections::answered_at.eq(objection.answered_at),
+        objections::decision.eq(&objection.decision),
+        objections::summary.eq(&objection.summary),
+        objections::answer.eq(&objection.answer),
+        objections::disputed_people.eq(objection.disputed_people),
+        objections::disputed_area.eq(objection.disputed_area),
+        objections::version.eq(plus_one(objections::version)),
+    );
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}
+
+/// Saves the columns that the objector can change, and increments the version. The poll must be locked.
+pub fn save_addition(conn: &mut Connection, objection: &Objection) -> Result<()> {
+    let change = (
+        objections::text.eq(&objection.text),
+        objections::answer.eq(&objection.answer),
+        objections::answered_at.eq(objection.answered_at),
+        objections::version.eq(plus_one(objections::version)),
+    );
+    diesel::update(objections::table.find(&objection.id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// Number of unanswered objections with one of these topics.
+pub fn count_unanswered(conn: &mut Connection, poll: &str, topics: &[ObjectionTopic]) -> Result<i64> {
+    let topic_names: Vec<&str> = topics.iter().map(|topic_names| topic_names.as_str()).collect();
+    let rows = objections::table.filter(objections::poll_id.eq(poll)).filter(objections::answered_at.is_null());
+    Ok(rows.filter(objections::about.eq_any(topic_names)).count().get_result(conn)?)
+}
+
+/// The newest unanswered objections with this topic and masked name.
+pub fn newest_unanswered(
+    conn: &mut Connection,
+    poll: &str,
+    (topic, masked_name): (ObjectionTopic, &str),
+    limit: i64,
+) -> Result<Vec<Objection>> {
+    let rows = objections::table.filter(objections::poll_id.eq(poll)).filter(objections::answered_at.is_null());
+    let rows = rows.filter(objections::about.eq(topic)).filter(objections::masked_name.eq(masked_name));
+    Ok(rows.order(objections::number.desc()).limit(limit).select(Objection::as_select()).load(conn)?)
+}
+
+/// Overwrites the objector's data and the text with the given sealed values, and clears the masked name.
+pub fn erase(conn: &mut Connection, id: &str, person: &str, text: &str) -> Result<()> {
+    let change = (objections::person.eq(person), objections::text.eq(text), objections::masked_name.eq("**"));
+    diesel::update(objections::table.find(id)).set(change).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,66 @@
+//! Openings: the files that are fixed before the voting starts, exactly as they appear in the poll's record.
+
+use crate::base::prelude::*;
+use crate::base::schema::{announced_packages, openings};
+use crate::{Connection, Millis, Result};
+
+/// The files that are fixed before the voting starts, except for the credential lists.
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = openings, treat_none_as_default_value = false)]
+pub struct Opening {
+    pub poll_id: String,
+    /// The text of `opening.json`.
+    pub opening: String,
+    /// The text of `election.json`.
+    pub election: String,
+    /// The text of `trustees.json`.
+    pub trustees: String,
+    /// The election's fingerprint φ.
+    pub phi: String,
+    pub prepared_by: String,
+    pub prepared_at: Millis,
+}
+
+/// The credential lists of an opening. They are read one at a time and only where needed, because they are megabytes long, and a
+/// PostgreSQL connection keeps a buffer as large as the longest row that it has read.
+#[derive(Debug, Insertable)]
+#[diesel(table_name = openings, treat_none_as_default_value = false)]
+pub struct CredentialFiles {
+    /// `people.json`: the credentials, each with weight 1.
+    pub people: String,
+    /// `area.json`: the credentials, weighted by area.
+    pub area: String,
+}
+
+/// Inserts an opening. Returns `StoreError::Duplicate` if the poll already has one.
+pub fn add(conn: &mut Connection, opening: &Opening, lists: &CredentialFiles) -> Result<()> {
+    diesel::insert_into(openings::table).values((opening, lists)).execute(conn)?;
+    Ok(())
+}
+
+pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<Opening>> {
+    Ok(openings::table.find(poll).select(Opening::as_select()).first(conn).optional()?)
+}
+
+/// Returns one file of a poll's opening. `name` is the file name in the poll's record, such as `election.json`.
+pub fn file(conn: &mut Connection, poll: &str, name: &str) -> Result<Option<String>> {
+    let row = openings::table.find(poll);
+    let text = match name {
+        "opening.json" => row.select(openings::opening).first(conn),
+        "election.json" => row.select(openings::election).first(conn),
+        "trustees.json" => row.select(openings::trustees).first(conn),
+        "people.json" => row.select(openings::people).first(conn),
+        "area.json" => row.select(openings::area).first(conn),
+        _ => return Ok(None),
+    };
+    Ok(text.optional()?)
+}
+
+pub fn is_prepared(conn: &mut Connection, poll: &str) -> Result<bool> {
+    Ok(diesel::select(diesel::dsl::exists(openings::table.find(poll))).get_result(conn)?)
+}
+
+/// The announced `package.json`.
+pub fn package(conn: &mut Connection, poll: &str) -> Result<Option<String>> {
+    Ok(announced_packages::table.find(poll).select(announced_packages::package).first(conn).optional()?)
+}

@@ -1,0 +1,222 @@
+//! Paper ballots of polls, and their count.
+
+use crate::base::prelude::*;
+use crate::base::schema::{paper_counts, paper_tallies, papers};
+use crate::{Connection, Millis, Result, column_enum};
+
+column_enum! {
+    /// The status of a returned paper ballot.
+    pub enum PaperStatus { Valid, Void, Duplicate }
+}
+
+column_enum! {
+    /// Why a returned paper ballot is not counted.
+    pub enum InvalidReason {
+        Unsigned,
+        NotTheVoter,
+        Torn,
+        Spoiled,
+        Other,
+        Late,
+        Replaced,
+        VotedElectronically,
+        VotedOnPaper,
+    }
+}
+
+impl PaperStatus {
+    /// The status of a paper ballot that is invalid for `reason`; `Valid` if there is no reason.
+    pub const fn from_reason(reason: Option<InvalidReason>) -> Self {
+        match reason {
+            None => Self::Valid,
+            Some(InvalidReason::VotedElectronically | InvalidReason::VotedOnPaper) => Self::Duplicate,
+            Some(_) => Self::Void,
+        }
+    }
+}
+
+/// A paper ballot with its envelope.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = papers, treat_none_as_default_value = false)]
+pub struct Paper {
+    /// UUIDv7.
+    pub id: String,
+    pub poll_id: String,
+    /// Keyed digest of the serial.
+    pub digest: String,
+    /// The serial, sealed.
+    pub serial: String,
+    /// The voter's number; `None` until the paper ballot is issued.
+    pub number: Option<i64>,
+    pub issued_by: Option<String>,
+    pub issued_at: Option<Millis>,
+    /// The account that handed it to the voter.
+    pub handed_by: Option<String>,
+    pub handed_at: Option<Millis>,
+    /// The account that received the returned paper ballot.
+    pub returned_by: Option<String>,
+    pub returned_at: Option<Millis>,
+    pub fate: Option<PaperStatus>,
+    /// Why the paper ballot is invalid.
+    pub because: Option<InvalidReason>,
+    /// Index of the paper ballot's leaf in the log.
+    pub log_idx: Option<i64>,
+    /// Digest of the serial, in the form in which it appears in the poll's record.
+    pub serial_digest: Option<String>,
+    /// Name of the teller who received the paper ballot.
+    pub attested_by: Option<String>,
+}
+
+/// The columns that are updated when a paper ballot is returned.
+#[derive(AsChangeset)]
+#[diesel(table_name = papers)]
+pub struct PaperReturn {
+    /// The account that received the returned paper ballot.
+    pub returned_by: String,
+    pub returned_at: Millis,
+    /// Why the paper ballot is invalid.
+    pub because: Option<InvalidReason>,
+    /// Index of the paper ballot's leaf in the log.
+    pub log_idx: Option<i64>,
+    /// Digest of the serial, in the form in which it appears in the poll's record.
+    pub serial_digest: Option<String>,
+    /// Name of the teller who received the paper ballot.
+    pub attested_by: Option<String>,
+}
+
+/// The progress of counting a poll's paper ballots.
+#[derive(Queryable, Selectable, Insertable, AsChangeset)]
+#[diesel(table_name = paper_counts, treat_none_as_default_value = false, treat_none_as_null = true)]
+pub struct Count {
+    pub poll_id: String,
+    /// The current round, from 1.
+    pub round: i64,
+    /// JSON array of JSON pointers to the totals on which the tellers disagreed in the previous round.
+    pub differences: String,
+    /// Whether two tellers have entered the same totals.
+    pub agreed: bool,
+    /// SHA-256 of the scanned count sheet.
+    pub scan: Option<String>,
+    /// The account that uploaded the scan.
+    pub scan_by: Option<String>,
+    /// The text of the count sheet, `paper.json`.
+    pub sheet: Option<String>,
+    /// When the sheet was sealed and logged.
+    pub sealed_at: Option<Millis>,
+    /// The restarts of the count after two tellers had already agreed, as a JSON array.
+    pub begun_anew: String,
+}
+
+/// The totals of one teller.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = paper_tallies, treat_none_as_default_value = false)]
+pub struct Tally {
+    pub poll_id: String,
+    pub round: i64,
+    pub account_id: String,
+    pub name: String,
+    pub entered_at: Millis,
+    /// The totals as JSON.
+    pub content: String,
+}
+
+/// Inserts a paper that is not issued yet.
+pub fn add(conn: &mut Connection, paper: &Paper) -> Result<()> {
+    diesel::insert_into(papers::table).values(paper).execute(conn)?;
+    Ok(())
+}
+
+/// All papers of a poll, in the order in which they were printed.
+pub fn all(conn: &mut Connection, poll: &str) -> Result<Vec<Paper>> {
+    let rows = papers::table.filter(papers::poll_id.eq(poll)).order(papers::id);
+    Ok(rows.select(Paper::as_select()).load(conn)?)
+}
+
+/// Returns up to `limit` paper ballots of a poll with an id greater than `after`.
+pub fn page(conn: &mut Connection, poll: &str, after: &str, limit: i64) -> Result<Vec<Paper>> {
+    let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::id.gt(after)).order(papers::id).limit(limit);
+    Ok(rows.select(Paper::as_select()).load(conn)?)
+}
+
+/// Number of a poll's papers.
+pub fn count(conn: &mut Connection, poll: &str) -> Result<i64> {
+    Ok(papers::table.filter(papers::poll_id.eq(poll)).count().get_result(conn)?)
+}
+
+/// Returns up to `limit` paper ballots that are not issued yet, in print order.
+pub fn list_unused_papers(conn: &mut Connection, poll: &str, limit: i64) -> Result<Vec<Paper>> {
+    let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.is_null()).order(papers::id).limit(limit);
+    Ok(rows.select(Paper::as_select()).load(conn)?)
+}
+
+/// Returns all paper ballots of a voter, oldest first.
+pub fn list_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<Vec<Paper>> {
+    let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.eq(number));
+    Ok(rows.order((papers::issued_at, papers::id)).select(Paper::as_select()).load(conn)?)
+}
+
+/// The voter's number and the time of each paper ballot that was handed to one of these voters.
+pub fn list_hand_overs(conn: &mut Connection, poll: &str, numbers: &[i64]) -> Result<Vec<(i64, Millis)>> {
+    if numbers.is_empty() {
+        return Ok(Vec::new());
+    }
+    let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.eq_any(numbers));
+    let rows: Vec<(Option<i64>, Option<Millis>)> = rows.select((papers::number, papers::handed_at)).load(conn)?;
+    Ok(rows.into_iter().filter_map(|(number, handed_at)| number.zip(handed_at)).collect())
+}
+
+pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Paper>> {
+    Ok(papers::table.find(id).select(Paper::as_select()).first(conn).optional()?)
+}
+
+pub fn by_digest(conn: &mut Connection, poll: &str, digest: &str) -> Result<Option<Paper>> {
+    let row = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::digest.eq(digest));
+    Ok(row.select(Paper::as_select()).first(conn).optional()?)
+}
+
+/// Issues a paper to a voter. Returns false if it was issued already.
+pub fn issue(conn: &mut Connection, id: &str, number: i64, account: &str, now: Millis) -> Result<bool> {
+    let row = papers::table.find(id).filter(papers::number.is_null());
+    let change = (papers::number.eq(number), papers::issued_by.eq(account), papers::issued_at.eq(now));
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}
+
+/// Records that the voter received the paper. Returns false if that was recorded already.
+pub fn mark_handed_over(conn: &mut Connection, id: &str, account: &str, now: Millis) -> Result<bool> {
+    let row = papers::table.find(id).filter(papers::handed_at.is_null()).filter(papers::returned_at.is_null());
+    Ok(diesel::update(row).set((papers::handed_by.eq(account), papers::handed_at.eq(now))).execute(conn)? == 1)
+}
+
+/// Records the return of a paper. Returns false if it was never issued or was returned already.
+pub fn mark_returned(conn: &mut Connection, id: &str, change: &PaperReturn) -> Result<bool> {
+    let row = papers::table.find(id).filter(papers::number.is_not_null()).filter(papers::returned_at.is_null());
+    Ok(diesel::update(row).set((change, papers::fate.eq(PaperStatus::from_reason(change.because)))).execute(conn)? == 1)
+}
+
+/// The state of the count, if it has begun.
+pub fn find_count(conn: &mut Connection, poll: &str) -> Result<Option<Count>> {
+    Ok(paper_counts::table.find(poll).select(Count::as_select()).first(conn).optional()?)
+}
+
+/// Stores the state of the count. `exists` says whether the row exists already.
+pub fn save_count(conn: &mut Connection, count: &Count, exists: bool) -> Result<()> {
+    if exists {
+        diesel::update(paper_counts::table.find(&count.poll_id)).set(count).execute(conn)?;
+    } else {
+        diesel::insert_into(paper_counts::table).values(count).execute(conn)?;
+    }
+    Ok(())
+}
+
+/// Inserts a teller's totals. Returns `StoreError::Duplicate` if the teller already entered totals in this round.
+pub fn add_tally(conn: &mut Connection, tally: &Tally) -> Result<()> {
+    diesel::insert_into(paper_tallies::table).values(tally).execute(conn)?;
+    Ok(())
+}
+
+/// The totals entered in a round, oldest first.
+pub fn tallies(conn: &mut Connection, poll: &str, round: i64) -> Result<Vec<Tally>> {
+    let rows = paper_tallies::table.filter(paper_tallies::poll_id.eq(poll)).filter(paper_tallies::round.eq(round));
+    let rows = rows.order((paper_tallies::entered_at, paper_tallies::account_id));
+    Ok(rows.select(Tally::as_select()).load(conn)?)
+}

@@ -1,0 +1,141 @@
+//! Polls (表决).
+
+use yepiao_assembly::course::Phase;
+
+use crate::base::prelude::*;
+use crate::base::schema::{communities, polls};
+use crate::base::search::{Pattern, matches_pattern};
+use crate::{Connection, Millis, Result, plus_one};
+
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = polls, treat_none_as_default_value = false)]
+pub struct Poll {
+    /// The poll's id, which consists of 22 Base58 characters.
+    pub id: String,
+    pub community_id: String,
+    /// Row version, incremented on every update.
+    pub version: i64,
+    /// The title, as printed on the ballot.
+    pub title: String,
+    /// Description; may be empty.
+    pub text: String,
+    /// JSON array of the questions, without candidates.
+    pub items: String,
+    /// JSON array of the published candidates.
+    pub candidates: Option<String>,
+    /// The exact text of `rules.toml`.
+    pub rules: String,
+    /// Canonical JSON of the poll's state machine.
+    pub course: String,
+    /// The poll's state. It is copied from `course`, so that queries can filter by it.
+    pub state: Phase,
+    /// When the poll first became public.
+    pub public_since: Option<Millis>,
+    /// The published version of the roll.
+    pub roll_version_id: Option<String>,
+    /// SHA-256 of the published masked roll, hexadecimal.
+    pub masked_digest: Option<String>,
+    /// The number that the next step will get.
+    pub next_step: i64,
+    /// The number that the next objection will get.
+    pub next_objection: i64,
+    pub created_at: Millis,
+}
+
+pub fn add(conn: &mut Connection, poll: &Poll) -> Result<()> {
+    diesel::insert_into(polls::table).values(poll).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Poll>> {
+    Ok(polls::table.find(id).select(Poll::as_select()).first(conn).optional()?)
+}
+
+/// Locks a poll until the transaction ends. Returns whether it exists.
+pub fn lock(conn: &mut Connection, id: &str) -> Result<bool> {
+    // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which is not available on both engines.
+    Ok(diesel::update(polls::table.find(id)).set(polls::next_step.eq(polls::next_step)).execute(conn)? == 1)
+}
+
+pub fn ids_by_state(conn: &mut Connection, state: Phase) -> Result<Vec<String>> {
+    Ok(polls::table.filter(polls::state.eq(state)).order(polls::id).select(polls::id).load(conn)?)
+}
+
+/// Whether another poll of the community has the same title, and is public and not yet final or cancelled.
+pub fn has_running_namesake(conn: &mut Connection, poll: &Poll) -> Result<bool> {
+    let rows = polls::table.filter(polls::community_id.eq(&poll.community_id)).filter(polls::id.ne(&poll.id));
+    let rows = rows.filter(polls::title.eq(&poll.title)).filter(polls::public_since.is_not_null());
+    Ok(rows.filter(polls::state.ne_all([Phase::Final, Phase::Filed, Phase::Cancelled])).count().get_result::<i64>(conn)? > 0)
+}
+
+/// Returns a page of a community's polls, oldest first. The page starts after the given time and id.
+pub fn page(
+    conn: &mut Connection,
+    community: &str,
+    only_public: bool,
+    (at, id): (Millis, &str),
+    limit: i64,
+) -> Result<Vec<Poll>> {
+    let rows = polls::table
+        .filter(polls::community_id.eq(community))
+        .filter(polls::created_at.gt(at).or(polls::created_at.eq(at).and(polls::id.gt(id))))
+        .order((polls::created_at, polls::id))
+        .limit(limit)
+        .select(Poll::as_select());
+    if only_public {
+        return Ok(rows.filter(polls::public_since.is_not_null()).load(conn)?);
+    }
+    Ok(rows.load(conn)?)
+}
+
+/// A row in the list of public polls.
+#[derive(Queryable)]
+pub struct PublicPoll {
+    pub id: String,
+    pub title: String,
+    pub state: Phase,
+    pub created_at: Millis,
+    pub community: String,
+}
+
+/// Returns a page of public polls that are older than the cursor `(at, id)`, newest first. Rehearsals are excluded.
+/// `search` limits it to those whose title or community's name matches.
+pub fn public_page(
+    conn: &mut Connection,
+    search: Option<&Pattern>,
+    (at, id): (Millis, &str),
+    limit: i64,
+) -> Result<Vec<PublicPoll>> {
+    let rows = polls::table
+        .inner_join(communities::table.on(communities::id.eq(polls::community_id)))
+        .filter(polls::public_since.is_not_null())
+        .filter(communities::rehearsal_of.is_null())
+        .filter(polls::created_at.le(at))
+        .filter(polls::created_at.lt(at).or(polls::id.lt(id)))
+        .order((polls::created_at.desc(), polls::id.desc()))
+        .limit(limit)
+        .select((polls::id, polls::title, polls::state, polls::created_at, communities::name));
+    let Some(search) = search else { return Ok(rows.load(conn)?) };
+    let has_words = matches_pattern!(communities::name, search).or(matches_pattern!(polls::title, search));
+    Ok(rows.filter(has_words.or(communities::id.eq_any(&search.communities))).load(conn)?)
+}
+
+/// Updates a poll, unless it was changed since `poll.version`. Returns whether it was updated.
+pub fn update(conn: &mut Connection, poll: &Poll) -> Result<bool> {
+    let row = polls::table.find(&poll.id).filter(polls::version.eq(poll.version));
+    let change = (
+        polls::title.eq(&poll.title),
+        polls::text.eq(&poll.text),
+        polls::items.eq(&poll.items),
+        polls::candidates.eq(&poll.candidates),
+        polls::rules.eq(&poll.rules),
+        polls::course.eq(&poll.course),
+        polls::state.eq(&poll.state),
+        polls::public_since.eq(poll.public_since),
+        polls::roll_version_id.eq(&poll.roll_version_id),
+        polls::masked_digest.eq(&poll.masked_digest),
+        polls::next_step.eq(poll.next_step),
+        polls::version.eq(plus_one(polls::version)),
+    );
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}

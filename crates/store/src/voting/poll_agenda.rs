@@ -1,0 +1,39 @@
+//! A poll's extent and annexes, and the first round that it follows.
+
+use crate::base::prelude::*;
+use crate::base::schema::poll_agendas;
+use crate::{Connection, Result, load_where_in};
+
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = poll_agendas, treat_none_as_default_value = false)]
+pub struct PollAgenda {
+    pub poll_id: String,
+    /// JSON array of the buildings and stairs that decide alone; empty for the whole estate.
+    pub extent: String,
+    /// JSON array of the annexes of the whole poll.
+    pub annexes: String,
+    /// For a run-off: the id of the first round.
+    pub follows: Option<String>,
+}
+
+pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<PollAgenda>> {
+    Ok(poll_agendas::table.find(poll).select(PollAgenda::as_select()).first(conn).optional()?)
+}
+
+/// The id and the extent of each of these polls that has a row.
+pub fn list_extents(conn: &mut Connection, polls: &[&str]) -> Result<Vec<(String, String)>> {
+    let rows = poll_agendas::table.select((poll_agendas::poll_id, poll_agendas::extent));
+    Ok(load_where_in!(conn, rows, poll_agendas::poll_id, polls))
+}
+
+/// Inserts or replaces a poll's row. The caller must have created or locked the poll.
+pub fn set(conn: &mut Connection, agenda: &PollAgenda) -> Result<()> {
+    diesel::delete(poll_agendas::table.find(&agenda.poll_id)).execute(conn)?;
+    diesel::insert_into(poll_agendas::table).values(agenda).execute(conn)?;
+    Ok(())
+}
+
+/// Returns the ids of the run-offs that were created for a poll, including cancelled ones.
+pub fn list_run_offs(conn: &mut Connection, first_round: &str) -> Result<Vec<String>> {
+    Ok(poll_agendas::table.filter(poll_agendas::follows.eq(first_round)).select(poll_agendas::poll_id).load(conn)?)
+}

@@ -1,0 +1,33 @@
+//! The contact details that a poll shows to owners.
+
+use crate::base::prelude::*;
+use crate::base::schema::poll_contacts;
+use crate::{Connection, Result};
+
+/// A poll's contact details. All fields are public.
+#[derive(Debug, Queryable, Selectable, Insertable, AsChangeset)]
+#[diesel(table_name = poll_contacts, treat_none_as_default_value = false, treat_none_as_null = true)]
+pub struct PollContact {
+    pub poll_id: String,
+    pub name: String,
+    pub phone: String,
+    /// The office's address.
+    pub place: String,
+    /// Opening hours.
+    pub hours: Option<String>,
+    /// JSON array of the locations of the ballot boxes.
+    pub boxes: String,
+}
+
+pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<PollContact>> {
+    Ok(poll_contacts::table.find(poll).select(PollContact::as_select()).first(conn).optional()?)
+}
+
+/// Sets or replaces the contact. The caller must have locked the poll.
+pub fn set(conn: &mut Connection, contact: &PollContact) -> Result<()> {
+    let row = poll_contacts::table.find(&contact.poll_id);
+    if diesel::update(row).set(contact).execute(conn)? == 0 {
+        diesel::insert_into(poll_contacts::table).values(contact).execute(conn)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,41 @@
+//! The signing keys of polls.
+
+use crate::base::prelude::*;
+use crate::base::schema::poll_keys;
+use crate::{Connection, Result, column_enum};
+
+column_enum! {
+    /// The kind of document that a key signs.
+    pub enum Purpose {
+        /// Checkpoints of the public log.
+        Log,
+        /// Receipts for ballots.
+        Receipt,
+        /// The certificate of the result.
+        Certificate,
+        /// The count sheet of the paper ballots.
+        Paper,
+    }
+}
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = poll_keys, treat_none_as_default_value = false)]
+pub struct PollKey {
+    /// UUIDv7.
+    pub id: String,
+    pub poll_id: String,
+    /// The kind of document that it signs.
+    pub purpose: Purpose,
+    /// The seed from which the signing key is derived. It is sealed.
+    pub seed: String,
+}
+
+pub fn add(conn: &mut Connection, key: &PollKey) -> Result<()> {
+    diesel::insert_into(poll_keys::table).values(key).execute(conn)?;
+    Ok(())
+}
+
+pub fn find(conn: &mut Connection, poll: &str, purpose: Purpose) -> Result<Option<PollKey>> {
+    let rows = poll_keys::table.filter(poll_keys::poll_id.eq(poll)).filter(poll_keys::purpose.eq(purpose));
+    Ok(rows.select(PollKey::as_select()).first(conn).optional()?)
+}

@@ -1,0 +1,39 @@
+//! Who convenes a poll, and the earlier poll that it began from.
+
+use yepiao_assembly::convener::Convener;
+use yepiao_assembly::relay::Enterer;
+
+use crate::base::prelude::*;
+use crate::base::schema::poll_origins;
+use crate::{Connection, Result};
+
+#[derive(Debug, Clone, Default, Queryable, Selectable)]
+#[diesel(table_name = poll_origins)]
+pub struct Origin {
+    pub convener: Convener,
+    /// The poll whose arrangements this one took over.
+    pub previous_poll_id: Option<String>,
+    /// The role that published the poll, if it does not speak for the convener (代录).
+    pub relayed_by: Option<Enterer>,
+    /// The petition that the poll answers.
+    pub petition_id: Option<String>,
+}
+
+/// The origin of a poll. A poll without a row has the default.
+pub fn get(conn: &mut Connection, poll: &str) -> Result<Origin> {
+    Ok(poll_origins::table.find(poll).select(Origin::as_select()).first(conn).optional()?.unwrap_or_default())
+}
+
+/// Sets or replaces the origin. The caller must have locked or just created the poll.
+pub fn set(conn: &mut Connection, poll: &str, origin: &Origin) -> Result<()> {
+    diesel::delete(poll_origins::table.find(poll)).execute(conn)?;
+    let row = (
+        poll_origins::poll_id.eq(poll),
+        poll_origins::convener.eq(&origin.convener),
+        poll_origins::previous_poll_id.eq(&origin.previous_poll_id),
+        poll_origins::relayed_by.eq(origin.relayed_by),
+        poll_origins::petition_id.eq(&origin.petition_id),
+    );
+    diesel::insert_into(poll_origins::table).values(row).execute(conn)?;
+    Ok(())
+}

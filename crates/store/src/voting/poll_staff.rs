@@ -1,0 +1,62 @@
+//! Tellers and canvassers of polls.
+
+use crate::accounts::membership::Role;
+use crate::base::prelude::*;
+use crate::base::schema::{accounts, poll_offices, poll_staff, polls};
+use crate::{Connection, Millis, Result};
+
+/// The appointment of an account to a role in a poll.
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = poll_staff, treat_none_as_default_value = false)]
+pub struct Appointment {
+    pub poll_id: String,
+    pub account_id: String,
+    pub role: Role,
+    /// The account that made the appointment.
+    pub named_by: String,
+    pub named_at: Millis,
+}
+
+/// Inserts an appointment. The poll must be locked. Returns `StoreError::Duplicate` if the account has this role already.
+pub fn add(conn: &mut Connection, appointment: &Appointment) -> Result<()> {
+    diesel::insert_into(poll_staff::table).values(appointment).execute(conn)?;
+    if poll_offices::table.find((&appointment.poll_id, &appointment.role)).count().get_result::<i64>(conn)? == 0 {
+        let row = (poll_offices::poll_id.eq(&appointment.poll_id), poll_offices::role.eq(&appointment.role));
+        diesel::insert_into(poll_offices::table).values(row).execute(conn)?;
+    }
+    Ok(())
+}
+
+/// Returns every role that was ever assigned in this poll. The poll must belong to the community.
+pub fn assigned_roles(conn: &mut Connection, community: &str, poll: &str) -> Result<Vec<Role>> {
+    let rows = poll_offices::table.inner_join(polls::table.on(polls::id.eq(poll_offices::poll_id)));
+    Ok(rows.filter(polls::id.eq(poll)).filter(polls::community_id.eq(community)).select(poll_offices::role).load(conn)?)
+}
+
+/// The polls of all communities in which an account has this role.
+pub fn polls_by_account(conn: &mut Connection, account: &str, role: Role) -> Result<Vec<String>> {
+    let rows = poll_staff::table.filter(poll_staff::account_id.eq(account)).filter(poll_staff::role.eq(role));
+    Ok(rows.order(poll_staff::poll_id).select(poll_staff::poll_id).load(conn)?)
+}
+
+pub fn list(conn: &mut Connection, poll: &str, account: &str) -> Result<Vec<Appointment>> {
+    let rows = poll_staff::table.filter(poll_staff::poll_id.eq(poll)).filter(poll_staff::account_id.eq(account));
+    Ok(rows.order(poll_staff::role).select(Appointment::as_select()).load(conn)?)
+}
+
+/// A page of a poll's tellers and canvassers with their names, ordered by account and role.
+pub fn page(conn: &mut Connection, poll: &str, after: (&str, &str), limit: i64) -> Result<Vec<(Appointment, String)>> {
+    let rows = poll_staff::table
+        .inner_join(accounts::table.on(accounts::id.eq(poll_staff::account_id)))
+        .filter(poll_staff::poll_id.eq(poll))
+        .filter(poll_staff::account_id.gt(after.0).or(poll_staff::account_id.eq(after.0).and(poll_staff::role.gt(after.1))))
+        .order((poll_staff::account_id, poll_staff::role))
+        .limit(limit)
+        .select((Appointment::as_select(), accounts::name));
+    Ok(rows.load(conn)?)
+}
+
+/// Removes an appointment. Returns whether there was one.
+pub fn remove(conn: &mut Connection, poll: &str, account: &str, role: Role) -> Result<bool> {
+    Ok(diesel::delete(poll_staff::table.find((poll, account, role))).execute(conn)? == 1)
+}

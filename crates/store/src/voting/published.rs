@@ -1,0 +1,67 @@
+//! What a poll publishes. The masked roll is public for a limited time, and the announced package is public permanently.
+
+use crate::base::prelude::*;
+use crate::base::schema::{announced_packages, published_rolls};
+use crate::{Connection, Millis, Result};
+
+/// The masked roll of a poll.
+#[derive(Debug, Insertable)]
+#[diesel(table_name = published_rolls, treat_none_as_default_value = false)]
+pub struct PublishedRoll {
+    pub poll_id: String,
+    /// The masked roll, as canonical JSON.
+    pub masked: String,
+    pub published_at: Millis,
+    /// When the roll stops being public; `None` if it stays public until the poll leaves its current state.
+    pub shown_until: Option<Millis>,
+}
+
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = announced_packages, treat_none_as_default_value = false)]
+pub struct AnnouncedPackage {
+    pub poll_id: String,
+    /// SHA-256 of the package, hexadecimal.
+    pub digest: String,
+    /// The announced package, as canonical JSON.
+    pub package: String,
+}
+
+/// Publishes a roll. Replaces an earlier one.
+pub fn publish_roll(conn: &mut Connection, roll: &PublishedRoll) -> Result<()> {
+    unpublish_roll(conn, &roll.poll_id)?;
+    diesel::insert_into(published_rolls::table).values(roll).execute(conn)?;
+    Ok(())
+}
+
+/// Replaces the published roll with a corrected one. The end of the publication period does not change.
+pub fn correct_roll(conn: &mut Connection, poll: &str, masked: &str) -> Result<()> {
+    diesel::update(published_rolls::table.find(poll)).set(published_rolls::masked.eq(masked)).execute(conn)?;
+    Ok(())
+}
+
+/// When a poll's roll was published, and until when it is public. Does not load the roll, which is megabytes long.
+pub fn roll_publication_period(conn: &mut Connection, poll: &str) -> Result<Option<(Millis, Option<Millis>)>> {
+    let row = published_rolls::table.find(poll).select((published_rolls::published_at, published_rolls::shown_until));
+    Ok(row.first(conn).optional()?)
+}
+
+/// The published roll as canonical JSON.
+pub fn roll(conn: &mut Connection, poll: &str) -> Result<Option<String>> {
+    Ok(published_rolls::table.find(poll).select(published_rolls::masked).first(conn).optional()?)
+}
+
+/// Ends the publication of the roll, if there is one.
+pub fn unpublish_roll(conn: &mut Connection, poll: &str) -> Result<()> {
+    diesel::delete(published_rolls::table.find(poll)).execute(conn)?;
+    Ok(())
+}
+
+/// Stores the announced package. Each poll has only one.
+pub fn save_package(conn: &mut Connection, package: &AnnouncedPackage) -> Result<()> {
+    diesel::insert_into(announced_packages::table).values(package).execute(conn)?;
+    Ok(())
+}
+
+pub fn package(conn: &mut Connection, poll: &str) -> Result<Option<AnnouncedPackage>> {
+    Ok(announced_packages::table.find(poll).select(AnnouncedPackage::as_select()).first(conn).optional()?)
+}

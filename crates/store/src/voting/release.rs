@@ -1,0 +1,36 @@
+//! One-time secrets. A voter gets one together with the credential, as proof that the second factor was checked.
+
+use crate::base::prelude::*;
+use crate::base::schema::releases;
+use crate::{BATCH_SIZE, Connection, Millis, Result};
+
+/// The one-time secret issued with a credential.
+#[derive(Insertable)]
+#[diesel(table_name = releases, treat_none_as_default_value = false)]
+pub struct CredentialSecret<'r> {
+    /// SHA-256 of the secret. The secret itself is kept by the voter's browser.
+    pub id: String,
+    pub slip_id: &'r str,
+    pub expires_at: Millis,
+}
+
+/// Inserts a one-time secret and deletes expired ones.
+pub fn add(conn: &mut Connection, release: &CredentialSecret<'_>, now: Millis) -> Result<()> {
+    diesel::delete(releases::table.filter(releases::expires_at.le(now))).execute(conn)?;
+    diesel::insert_into(releases::table).values(release).execute(conn)?;
+    Ok(())
+}
+
+/// Consumes a slip's one-time secret. If calls run concurrently, only one returns true.
+pub fn consume(conn: &mut Connection, id: &str, slip: &str, now: Millis) -> Result<bool> {
+    let row = releases::table.find(id).filter(releases::slip_id.eq(slip)).filter(releases::expires_at.gt(now));
+    Ok(diesel::delete(row).execute(conn)? == 1)
+}
+
+/// Deletes all one-time secrets of these slips.
+pub fn delete_by_slips(conn: &mut Connection, slips: &[&str]) -> Result<()> {
+    for slips in slips.chunks(BATCH_SIZE) {
+        diesel::delete(releases::table.filter(releases::slip_id.eq_any(slips.iter().copied()))).execute(conn)?;
+    }
+    Ok(())
+}

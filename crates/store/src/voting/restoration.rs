@@ -1,0 +1,166 @@
+//! Records of database restores, and the state of each restored log.
+
+use diesel::dsl::max;
+
+use crate::base::prelude::*;
+use crate::base::schema::{audit_entries, logs, poll_timers, restorations, restored_logs};
+use crate::base::{clock, identity};
+use crate::voting::log;
+use crate::voting::timer::TimerAction;
+use crate::{Connection, Millis, Result};
+
+/// A log that was restored from a backup.
+#[derive(Queryable, Selectable, Insertable, Clone, Debug)]
+#[diesel(table_name = restored_logs, treat_none_as_default_value = false)]
+pub struct RestoredLog {
+    pub restoration_id: String,
+    pub poll_id: String,
+    /// Number of log entries in the backup; 0 if the voting began after the backup was made.
+    pub kept: i64,
+    /// Time of the last entry in the backup.
+    pub kept_until: Option<Millis>,
+    /// When the log stopped waiting for its latest checkpoint, because the checkpoint was submitted or the wait was given up.
+    pub confirmed_at: Option<Millis>,
+    /// Number of log entries that were signed before the restore. It is set only if the backup lacks some of them.
+    pub lost_size: Option<i64>,
+    /// Root hash of the signed log before entries were lost, hexadecimal.
+    pub lost_root: Option<String>,
+    /// Index of the log entry that records the loss of entries. `None` until that entry has been appended.
+    pub lost_idx: Option<i64>,
+    /// Number of signed entries that a checkpoint or receipt proves. It is 0 unless that number is greater than `kept`.
+    pub signed_size: i64,
+    /// Size of the largest checkpoint that was submitted as proof.
+    pub shown_size: i64,
+    /// Root hash of the largest submitted checkpoint, hexadecimal.
+    pub shown_root: Option<String>,
+}
+
+/// A record that the database was restored from a backup or other copy.
+#[derive(Queryable, Clone, Copy, Debug)]
+pub struct Restoration {
+    /// The latest timestamp in the restored backup.
+    pub kept_until: Option<Millis>,
+    /// When the restoration was finished, that is, when no restored log was waiting for its checkpoint any more.
+    pub cleared_at: Option<Millis>,
+}
+
+/// Marks the database as restored. Some logs may have had more entries than the backup contains. Such a log accepts no entries
+/// and signs nothing until somebody submits its latest signed checkpoint.
+pub fn mark_restored(conn: &mut Connection, id: &str, now: Millis, source_digest: &str) -> Result<()> {
+    let row = (restorations::id.eq(id), restorations::at.eq(now), restorations::source_digest.eq(source_digest));
+    let kept_until = restorations::kept_until.eq(last_write_time(conn, now)?);
+    diesel::insert_into(restorations::table).values((row, kept_until)).execute(conn)?;
+    let row = |poll_id: String, size, last_at| RestoredLog {
+        restoration_id: id.to_owned(),
+        poll_id,
+        kept: size,
+        kept_until: last_at,
+        confirmed_at: None,
+        lost_size: None,
+        lost_root: None,
+        lost_idx: None,
+        signed_size: 0,
+        shown_size: 0,
+        shown_root: None,
+    };
+    let mut waiting: Vec<RestoredLog> =
+        log::list_active(conn)?.into_iter().map(|stored| row(stored.poll_id, stored.size, Some(stored.last_at))).collect();
+    // Polls that are due to open must wait for a checkpoint too, because they may have opened after the backup was made.
+    let due = poll_timers::table.filter(poll_timers::action.eq(TimerAction::Open)).filter(poll_timers::due_at.le(now));
+    let due = due.filter(poll_timers::done_at.is_null()).select(poll_timers::poll_id);
+    waiting.extend(due.load(conn)?.into_iter().map(|poll| row(poll, 0, None)));
+    for row in waiting {
+        diesel::insert_into(restored_logs::table).values(&row).execute(conn)?;
+    }
+    crate::governance::number_floor::raise_all(conn, now)?;
+    crate::governance::board_mark::add_restores(conn)?;
+    crate::governance::list_end::add_restores(conn)?;
+    identity::clear(conn)?;
+    // Like any other copy, a database that was moved away signs again only once its logs are confirmed.
+    crate::upkeep::moving::clear_moved_out_state(conn)?;
+    // The restore lost any legal holds placed after the backup. So cancel all erasures; they must be announced again.
+    crate::upkeep::erasure::cancel_all(conn)?;
+    // The clock time stored in the backup is old. Clear it, so that it is not reported as a clock error.
+    clock::clear_last_seen(conn)
+}
+
+/// The latest time at which the service is known to have written to this database.
+fn last_write_time(conn: &mut Connection, now: Millis) -> Result<Option<Millis>> {
+    let last_audit_at: Option<Millis> = audit_entries::table.select(max(audit_entries::at)).first(conn)?;
+    let last_log_at: Option<Millis> = logs::table.select(max(logs::last_at)).first(conn)?;
+    // A quiet service may have written nothing else for weeks.
+    let last_seen_at = clock::last_seen(conn)?.filter(|seen_at| *seen_at <= now);
+    Ok(last_audit_at.max(last_log_at).max(last_seen_at))
+}
+
+/// The latest time in each restored backup, and when it was restored, oldest first.
+pub fn list_times(conn: &mut Connection) -> Result<Vec<(Option<Millis>, Millis)>> {
+    let rows = restorations::table.order((restorations::at, restorations::id));
+    Ok(rows.select((restorations::kept_until, restorations::at)).load(conn)?)
+}
+
+pub fn latest(conn: &mut Connection) -> Result<Option<Restoration>> {
+    let rows = restorations::table.order((restorations::cleared_at.is_null().desc(), restorations::at.desc()));
+    Ok(rows.select((restorations::kept_until, restorations::cleared_at)).first(conn).optional()?)
+}
+
+/// Returns the time of the oldest restoration whose logs are still waiting for checkpoints; `None` if there is none.
+pub fn oldest_pending_time(conn: &mut Connection) -> Result<Option<Millis>> {
+    let rows = restorations::table.filter(restorations::cleared_at.is_null()).order(restorations::at);
+    Ok(rows.select(restorations::at).first(conn).optional()?)
+}
+
+/// Marks all restorations as finished by setting `cleared_at`.
+pub fn mark_all_cleared(conn: &mut Connection, now: Millis) -> Result<()> {
+    let rows = restorations::table.filter(restorations::cleared_at.is_null());
+    diesel::update(rows).set(restorations::cleared_at.eq(now)).execute(conn)?;
+    Ok(())
+}
+
+/// Whether a poll's log waits for its latest checkpoint.
+pub fn awaits_checkpoint(conn: &mut Connection, poll: &str) -> Result<bool> {
+    let rows = restored_logs::table.filter(restored_logs::poll_id.eq(poll)).filter(restored_logs::confirmed_at.is_null());
+    Ok(rows.count().get_result::<i64>(conn)? > 0)
+}
+
+/// The polls whose log waits for its latest checkpoint.
+pub fn waiting_polls(conn: &mut Connection) -> Result<Vec<String>> {
+    let rows = restored_logs::table.filter(restored_logs::confirmed_at.is_null()).order(restored_logs::poll_id);
+    Ok(rows.select(restored_logs::poll_id).distinct().load(conn)?)
+}
+
+/// Every restoration of a poll's log, oldest first.
+pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<RestoredLog>> {
+    let rows = restored_logs::table.filter(restored_logs::poll_id.eq(poll)).order(restored_logs::restoration_id);
+    Ok(rows.select(RestoredLog::as_select()).load(conn)?)
+}
+
+/// Marks a poll's restored log as confirmed, so that it no longer waits for a checkpoint.
+pub fn confirm(conn: &mut Connection, poll: &str, now: Millis) -> Result<()> {
+    let rows = restored_logs::table.filter(restored_logs::poll_id.eq(poll)).filter(restored_logs::confirmed_at.is_null());
+    diesel::update(rows).set(restored_logs::confirmed_at.eq(now)).execute(conn)?;
+    Ok(())
+}
+
+/// Records that `size` entries of a restored, unconfirmed log are proven to have been signed. `root` is set if the proof is a
+/// checkpoint. If a larger size is already stored, it is kept.
+pub fn record_signed_size(conn: &mut Connection, poll: &str, size: i64, root: Option<&str>) -> Result<()> {
+    let rows = restored_logs::table.filter(restored_logs::poll_id.eq(poll)).filter(restored_logs::confirmed_at.is_null());
+    let rows = rows.filter(restored_logs::kept.lt(size));
+    diesel::update(rows.filter(restored_logs::signed_size.lt(size))).set(restored_logs::signed_size.eq(size)).execute(conn)?;
+    if let Some(root) = root {
+        let change = (restored_logs::shown_size.eq(size), restored_logs::shown_root.eq(root));
+        diesel::update(rows.filter(restored_logs::shown_size.lt(size))).set(change).execute(conn)?;
+    }
+    Ok(())
+}
+
+pub fn record_lost_entries(conn: &mut Connection, row: &RestoredLog) -> Result<()> {
+    let change = (
+        restored_logs::lost_size.eq(row.lost_size),
+        restored_logs::lost_root.eq(&row.lost_root),
+        restored_logs::lost_idx.eq(row.lost_idx),
+    );
+    diesel::update(restored_logs::table.find((&row.restoration_id, &row.poll_id))).set(change).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,144 @@
+//! Slips (投票通知单) of polls.
+
+use crate::base::prelude::*;
+use crate::base::schema::{slip_printers, slips};
+use crate::{Connection, Millis, Result, column_enum, insert_many};
+
+column_enum! {
+    /// Why a slip is replaced or voided.
+    pub enum VoidReason {
+        /// The slip was lost.
+        Lost,
+        /// The slip is damaged and cannot be read.
+        Damaged,
+        /// The slip was delivered to the wrong person.
+        Misdelivered,
+        /// Another reason.
+        Other,
+    }
+}
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = slips, treat_none_as_default_value = false)]
+pub struct Slip {
+    /// UUIDv7.
+    pub id: String,
+    pub poll_id: String,
+    /// The voter's number.
+    pub number: i64,
+    /// Keyed digest of the serial.
+    pub digest: String,
+    /// The serial, sealed.
+    pub serial: String,
+    /// The account that issued it.
+    pub issued_by: String,
+    pub issued_at: Millis,
+    /// The account that voided it.
+    pub void_by: Option<String>,
+    /// When it was voided.
+    pub void_at: Option<Millis>,
+    /// Why the slip was voided.
+    pub because: Option<VoidReason>,
+    /// A keyed digest of the serial, computed without the poll's id. It is set only if the slip was sent by SMS.
+    pub sent: Option<String>,
+    /// Id of the SMS that contains the serial.
+    pub message: Option<String>,
+}
+
+/// A valid slip as it is loaded for lists. The sealed serial is left out.
+#[derive(Queryable, Selectable)]
+#[diesel(table_name = slips)]
+pub struct ValidSlip {
+    /// UUIDv7.
+    pub id: String,
+    /// The voter's number.
+    pub number: i64,
+    /// Keyed digest of the serial. It is set only if the slip was sent by SMS.
+    pub sent: Option<String>,
+    /// Id of the SMS that contains the serial.
+    pub message: Option<String>,
+}
+
+pub fn add(conn: &mut Connection, slips: &[Slip]) -> Result<()> {
+    insert_many!(conn, slips::table, slips);
+    Ok(())
+}
+
+/// Returns the valid slips of a poll, ordered by voter number.
+pub fn list_valid(conn: &mut Connection, poll: &str) -> Result<Vec<Slip>> {
+    let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::void_at.is_null()).order(slips::number);
+    Ok(rows.select(Slip::as_select()).load(conn)?)
+}
+
+/// The valid slips of the voters with numbers in `from..=to`.
+pub fn list_valid_in_range(conn: &mut Connection, poll: &str, (from, to): (i64, i64)) -> Result<Vec<ValidSlip>> {
+    let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::void_at.is_null());
+    let rows = rows.filter(slips::number.ge(from)).filter(slips::number.le(to));
+    Ok(rows.select(ValidSlip::as_select()).load(conn)?)
+}
+
+/// All slips of a voter, oldest first.
+pub fn list_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<Vec<Slip>> {
+    let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.eq(number)).order(slips::id);
+    Ok(rows.select(Slip::as_select()).load(conn)?)
+}
+
+pub fn by_digest(conn: &mut Connection, poll: &str, digest: &str) -> Result<Option<Slip>> {
+    let row = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::digest.eq(digest));
+    Ok(row.select(Slip::as_select()).first(conn).optional()?)
+}
+
+/// Finds a slip that was sent by SMS. `digest` is the digest of its serial, computed without the poll's id.
+pub fn by_sms_digest(conn: &mut Connection, digest: &str) -> Result<Option<Slip>> {
+    Ok(slips::table.filter(slips::sent.eq(digest)).select(Slip::as_select()).first(conn).optional()?)
+}
+
+/// Returns the slip id and message id for each of a poll's slips that was sent by SMS, including void slips.
+pub fn list_sent_by_sms(conn: &mut Connection, poll: &str) -> Result<Vec<(String, Option<String>)>> {
+    let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::sent.is_not_null());
+    Ok(rows.select((slips::id, slips::message)).load(conn)?)
+}
+
+/// Stores the id of the SMS in which a voter's valid slip was sent.
+pub fn set_message_id(conn: &mut Connection, (poll, number): (&str, i64), message: &str) -> Result<()> {
+    let row = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.eq(number)).filter(slips::void_at.is_null());
+    diesel::update(row).set(slips::message.eq(message)).execute(conn)?;
+    Ok(())
+}
+
+/// Voids a voter's valid slip and returns it, if there is one.
+pub fn void(
+    conn: &mut Connection,
+    (poll, number): (&str, i64),
+    account: &str,
+    reason: VoidReason,
+    now: Millis,
+) -> Result<Option<Slip>> {
+    let row = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.eq(number)).filter(slips::void_at.is_null());
+    let change = (slips::void_by.eq(account), slips::void_at.eq(now), slips::because.eq(reason));
+    let update = diesel::update(row).set(change).returning(slips::all_columns);
+    Ok(update.get_result(conn).optional()?)
+}
+
+/// Takes slip ids and returns those of the slips that are void.
+pub fn voided_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<String>> {
+    let rows = slips::table.filter(slips::id.eq_any(ids.iter().copied())).filter(slips::void_at.is_not_null());
+    Ok(rows.select(slips::id).load(conn)?)
+}
+
+pub fn has_exported_credentials(conn: &mut Connection, poll: &str, account: &str) -> Result<bool> {
+    Ok(diesel::select(diesel::dsl::exists(slip_printers::table.find((poll, account)))).get_result(conn)?)
+}
+
+/// Records that an account has exported a poll's credentials. Returns `StoreError::Duplicate` if this is already recorded.
+pub fn record_credential_export(conn: &mut Connection, poll: &str, account: &str) -> Result<()> {
+    let row = (slip_printers::poll_id.eq(poll), slip_printers::account_id.eq(account));
+    diesel::insert_into(slip_printers::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+/// All slips, valid or void, of the voters with numbers in `from..=to`.
+pub fn list_in_range(conn: &mut Connection, poll: &str, (from, to): (i64, i64)) -> Result<Vec<Slip>> {
+    let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.ge(from)).filter(slips::number.le(to));
+    Ok(rows.select(Slip::as_select()).load(conn)?)
+}

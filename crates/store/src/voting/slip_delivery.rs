@@ -1,0 +1,133 @@
+//! Records of slip deliveries, and retractions of wrong records. Rows are never changed or deleted
+//! ([`crate::base::guards`]).
+
+use crate::base::prelude::*;
+use crate::base::schema::{papers, slip_deliveries, slip_deliveries_taken_back, slips};
+use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum};
+
+/// SQL: whether the slip with the alias `slip` has a delivery that was not taken back. A macro, so that `concat!` takes it.
+macro_rules! is_delivered_sql {
+    () => {
+        "EXISTS (
+            SELECT 1 FROM slip_deliveries delivery WHERE delivery.slip_id = slip.id
+            AND NOT EXISTS (SELECT 1 FROM slip_deliveries_taken_back wrong WHERE wrong.delivery_id = delivery.id)
+        )"
+    };
+}
+pub(super) use is_delivered_sql;
+
+column_enum! {
+    /// The way in which a slip was delivered.
+    pub enum DeliveryMethod {
+        /// 本人: handed to the voter.
+        InPerson,
+        /// 同住成年家属: handed to an adult of the household.
+        Household,
+        /// Put into the letterbox or under the door.
+        Letterbox,
+        /// Sent by post.
+        Post,
+    }
+}
+
+column_enum! {
+    /// The reason why a delivery record is wrong.
+    pub enum CorrectionReason {
+        /// The slip was returned.
+        Returned = "came_back",
+        /// The record refers to the wrong slip.
+        OtherSlip,
+        /// The slip was delivered by somebody other than the person named in the record.
+        OtherPerson,
+        /// Another reason.
+        Other,
+    }
+}
+
+/// A record that a slip was delivered.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = slip_deliveries, treat_none_as_default_value = false)]
+pub struct Delivery {
+    /// UUIDv7.
+    pub id: String,
+    pub poll_id: String,
+    /// The voter's number.
+    pub number: i64,
+    pub slip_id: String,
+    /// How the slip was delivered.
+    pub how: DeliveryMethod,
+    /// The account that delivered it.
+    pub handed_by: String,
+    /// When it was handed out.
+    pub handed_at: Millis,
+    /// The account that recorded it.
+    pub recorded_by: String,
+    pub recorded_at: Millis,
+}
+
+/// A row that marks a delivery record as wrong.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = slip_deliveries_taken_back, treat_none_as_default_value = false)]
+pub struct Retraction {
+    /// Id of the delivery record that is retracted.
+    pub delivery_id: String,
+    pub poll_id: String,
+    /// Why the delivery record is wrong.
+    pub because: CorrectionReason,
+    /// The account that recorded it.
+    pub recorded_by: String,
+    pub recorded_at: Millis,
+}
+
+pub fn add(conn: &mut Connection, delivery: &Delivery) -> Result<()> {
+    diesel::insert_into(slip_deliveries::table).values(delivery).execute(conn)?;
+    Ok(())
+}
+
+/// Marks a delivery record as wrong. Returns `StoreError::Duplicate` if it is already marked.
+pub fn retract(conn: &mut Connection, retraction: &Retraction) -> Result<()> {
+    diesel::insert_into(slip_deliveries_taken_back::table).values(retraction).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<Delivery>> {
+    let row = slip_deliveries::table.find(id).filter(slip_deliveries::poll_id.eq(poll));
+    Ok(row.select(Delivery::as_select()).first(conn).optional()?)
+}
+
+/// All delivery records of a voter, for any slip, including those marked as wrong.
+pub fn list_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<Vec<Delivery>> {
+    let rows = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll)).filter(slip_deliveries::number.eq(number));
+    Ok(rows.order(slip_deliveries::id).select(Delivery::as_select()).load(conn)?)
+}
+
+/// The delivery records of the voters with numbers in `from..=to`, oldest first.
+pub fn list_in_range(conn: &mut Connection, poll: &str, (from, to): (i64, i64)) -> Result<Vec<Delivery>> {
+    let rows = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll));
+    let rows = rows.filter(slip_deliveries::number.ge(from)).filter(slip_deliveries::number.le(to));
+    Ok(rows.order(slip_deliveries::id).select(Delivery::as_select()).load(conn)?)
+}
+
+/// The retractions of the deliveries with these ids.
+pub fn retractions(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Retraction>> {
+    let mut retractions = Vec::new();
+    for ids in ids.chunks(BATCH_SIZE) {
+        let rows = slip_deliveries_taken_back::table;
+        let rows = rows.filter(slip_deliveries_taken_back::delivery_id.eq_any(ids.iter().copied()));
+        retractions.extend(rows.select(Retraction::as_select()).load(conn)?);
+    }
+    Ok(retractions)
+}
+
+/// Whether slips have been made for a poll.
+pub fn has_slips(conn: &mut Connection, poll: &str) -> Result<bool> {
+    Ok(slips::table.filter(slips::poll_id.eq(poll)).select(slips::id).first::<String>(conn).optional()?.is_some())
+}
+
+/// The numbers in `from..=to` of the voters who were handed a paper ballot.
+pub fn list_voters_with_paper(conn: &mut Connection, poll: &str, (from, to): (i64, i64)) -> Result<Vec<i64>> {
+    let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::handed_at.is_not_null());
+    let numbers: Vec<Option<i64>> =
+        rows.filter(papers::number.ge(from)).filter(papers::number.le(to)).select(papers::number).load(conn)?;
+    Ok(numbers.into_iter().flatten().collect())
+}

@@ -1,0 +1,41 @@
+//! Random draws that break ties.
+
+use crate::base::prelude::*;
+use crate::base::schema::tie_lots;
+use crate::{Connection, Millis, Result};
+
+/// A random draw that breaks a tie. The announcement never changes; the seed is added once.
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = tie_lots, treat_none_as_default_value = false)]
+pub struct TieDraw {
+    pub poll_id: String,
+    /// The announcement of the draw, as canonical JSON.
+    pub announcement: String,
+    /// The earliest time at which the seed can be known.
+    pub seed_from: Millis,
+    pub announced_at: Millis,
+    /// Index of the log entry that contains the announcement's digest.
+    pub announced_index: i64,
+    pub seed: Option<String>,
+    /// When the seed was entered.
+    pub seeded_at: Option<Millis>,
+    /// Index of the log entry that contains one digest of the announcement together with the seed.
+    pub seeded_index: Option<i64>,
+}
+
+/// Inserts a draw. Returns `StoreError::Duplicate` if the poll already has one.
+pub fn add(conn: &mut Connection, lot: &TieDraw) -> Result<()> {
+    diesel::insert_into(tie_lots::table).values(lot).execute(conn)?;
+    Ok(())
+}
+
+pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<TieDraw>> {
+    Ok(tie_lots::table.find(poll).select(TieDraw::as_select()).first(conn).optional()?)
+}
+
+/// Stores the seed. Returns false if the draw already has a seed.
+pub fn set_seed(conn: &mut Connection, poll: &str, seed: &str, at: Millis, index: i64) -> Result<bool> {
+    let row = tie_lots::table.find(poll).filter(tie_lots::seed.is_null());
+    let change = (tie_lots::seed.eq(seed), tie_lots::seeded_at.eq(at), tie_lots::seeded_index.eq(index));
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}

@@ -1,0 +1,117 @@
+//! Trustees of polls, their access links, and the messages of the key ceremony.
+
+use crate::base::prelude::*;
+use crate::base::schema::{trustee_boards, trustee_messages, trustee_seats};
+use crate::{Connection, Millis, Result, plus_one};
+
+/// The state of a poll's key ceremony.
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = trustee_boards, treat_none_as_default_value = false)]
+pub struct KeyCeremony {
+    pub poll_id: String,
+    /// How many holders of the joint key are needed to decrypt. `None` if there is no joint key.
+    pub threshold: Option<i64>,
+    /// Number of submitted messages. Transactions update this column to lock the ceremony's row.
+    pub messages: i64,
+    /// The account that appointed the trustees.
+    pub named_by: String,
+    /// When the trustees were appointed.
+    pub named_at: Millis,
+    /// `trustees.json`; set once all messages are submitted.
+    pub list: Option<String>,
+}
+
+#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
+#[diesel(table_name = trustee_seats, treat_none_as_default_value = false)]
+pub struct TrusteeRow {
+    pub poll_id: String,
+    /// The trustee's number, from 1.
+    pub place: i64,
+    /// The trustee's name, which is public.
+    pub name: String,
+    /// The trustee's number among the holders of the joint key, from 1. `None` if the trustee has an individual key.
+    pub member: Option<i64>,
+    /// SHA-256 of the secret in the trustee's access link, hexadecimal.
+    pub link_digest: String,
+}
+
+/// A message from a trustee's program.
+#[derive(Debug, Clone, Queryable, Selectable, Insertable)]
+#[diesel(table_name = trustee_messages, treat_none_as_default_value = false)]
+pub struct Message {
+    pub poll_id: String,
+    /// The trustee's number.
+    pub place: i64,
+    /// The step of the key ceremony, starting at 1.
+    pub step: i64,
+    /// The message as submitted.
+    pub message: String,
+    /// When the message was submitted.
+    pub at: Millis,
+}
+
+/// Appoints the trustees. Replaces earlier ones and deletes their messages.
+pub fn appoint(conn: &mut Connection, ceremony: &KeyCeremony, trustees: &[TrusteeRow]) -> Result<()> {
+    let poll = &ceremony.poll_id;
+    diesel::delete(trustee_messages::table.filter(trustee_messages::poll_id.eq(poll))).execute(conn)?;
+    diesel::delete(trustee_seats::table.filter(trustee_seats::poll_id.eq(poll))).execute(conn)?;
+    diesel::delete(trustee_boards::table.find(poll)).execute(conn)?;
+    diesel::insert_into(trustee_boards::table).values(ceremony).execute(conn)?;
+    for trustee in trustees {
+        diesel::insert_into(trustee_seats::table).values(trustee).execute(conn)?;
+    }
+    Ok(())
+}
+
+pub fn find_ceremony(conn: &mut Connection, poll: &str) -> Result<Option<KeyCeremony>> {
+    Ok(trustee_boards::table.find(poll).select(KeyCeremony::as_select()).first(conn).optional()?)
+}
+
+/// Like [`find_ceremony`], but locks the row. Nobody can submit messages or appoint trustees until the transaction ends.
+pub fn lock(conn: &mut Connection, poll: &str) -> Result<Option<KeyCeremony>> {
+    // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which is not available on both engines.
+    let row = diesel::update(trustee_boards::table.find(poll)).set(trustee_boards::messages.eq(trustee_boards::messages));
+    Ok(row.returning(trustee_boards::all_columns).get_result(conn).optional()?)
+}
+
+/// Like [`lock`], but also increments the message count.
+pub fn lock_and_increment(conn: &mut Connection, poll: &str) -> Result<Option<KeyCeremony>> {
+    let update =
+        diesel::update(trustee_boards::table.find(poll)).set(trustee_boards::messages.eq(plus_one(trustee_boards::messages)));
+    Ok(update.returning(trustee_boards::all_columns).get_result(conn).optional()?)
+}
+
+/// Completes the key ceremony by storing `trustees.json`.
+pub fn complete_ceremony(conn: &mut Connection, poll: &str, list: &str) -> Result<()> {
+    diesel::update(trustee_boards::table.find(poll)).set(trustee_boards::list.eq(list)).execute(conn)?;
+    Ok(())
+}
+
+/// Returns the trustees of a poll, ordered by number.
+pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<TrusteeRow>> {
+    let rows = trustee_seats::table.filter(trustee_seats::poll_id.eq(poll)).order(trustee_seats::place);
+    Ok(rows.select(TrusteeRow::as_select()).load(conn)?)
+}
+
+pub fn by_link_digest(conn: &mut Connection, digest: &str) -> Result<Option<TrusteeRow>> {
+    let row = trustee_seats::table.filter(trustee_seats::link_digest.eq(digest));
+    Ok(row.select(TrusteeRow::as_select()).first(conn).optional()?)
+}
+
+/// Replaces a trustee's link. Returns whether there is such a trustee.
+pub fn replace_link(conn: &mut Connection, poll: &str, number: i64, digest: &str) -> Result<bool> {
+    let row = trustee_seats::table.find((poll, number));
+    Ok(diesel::update(row).set(trustee_seats::link_digest.eq(digest)).execute(conn)? == 1)
+}
+
+/// Returns all messages of a poll, ordered by step and trustee.
+pub fn messages(conn: &mut Connection, poll: &str) -> Result<Vec<Message>> {
+    let rows = trustee_messages::table.filter(trustee_messages::poll_id.eq(poll));
+    let rows = rows.order((trustee_messages::step, trustee_messages::place));
+    Ok(rows.select(Message::as_select()).load(conn)?)
+}
+
+pub fn add(conn: &mut Connection, message: &Message) -> Result<()> {
+    diesel::insert_into(trustee_messages::table).values(message).execute(conn)?;
+    Ok(())
+}

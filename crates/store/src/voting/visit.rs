@@ -1,0 +1,145 @@
+//! Home visits, their photos, and the rule for which deliveries need a photo.
+
+use crate::base::prelude::*;
+use crate::base::schema::{door_photos, door_visits, photo_rules};
+use crate::voting::slip_delivery::DeliveryMethod;
+use crate::{Connection, Millis, Result, column_enum};
+
+column_enum! {
+    /// The outcome of a visit.
+    pub enum Outcome {
+        /// The slip was handed to the voter.
+        InPerson,
+        /// The slip was handed to an adult of the household.
+        Household,
+        /// The slip was put into the letterbox or under the door.
+        Letterbox,
+        /// 家中无人: nobody was at home.
+        NobodyHome,
+        /// 拒收: the household refused to accept the slip.
+        Refused,
+        /// 改天再来: the canvasser is asked to come back another day.
+        ComeBack,
+        /// The owner wants a paper ballot.
+        WantsPaper,
+        /// The owner wants help with voting.
+        WantsHelp,
+        /// The owner wants an SMS before the voting ends.
+        WantsReminder,
+        /// The requested paper ballot or help was provided.
+        RequestFulfilled = "wish_met",
+    }
+}
+
+impl Outcome {
+    /// How the slip was delivered, if it was.
+    pub const fn delivery(self) -> Option<DeliveryMethod> {
+        match self {
+            Self::InPerson => Some(DeliveryMethod::InPerson),
+            Self::Household => Some(DeliveryMethod::Household),
+            Self::Letterbox => Some(DeliveryMethod::Letterbox),
+            _ => None,
+        }
+    }
+}
+
+column_enum! {
+    /// Which deliveries need a photo.
+    pub enum PhotoRule {
+        /// No delivery needs a photo.
+        Never,
+        /// Deliveries without a signature need a photo.
+        Unsigned,
+        /// Every delivery needs a photo.
+        Always,
+    }
+}
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = door_visits, treat_none_as_default_value = false)]
+pub struct Visit {
+    /// A random id that is generated on the visitor's phone.
+    pub id: String,
+    pub poll_id: String,
+    /// The voter's number.
+    pub number: i64,
+    /// Position among the visits to this voter, in the order in which the service received them.
+    pub place: i64,
+    /// The result of the visit.
+    pub outcome: Outcome,
+    /// The slip that was handed over.
+    pub slip_id: Option<String>,
+    /// Id of the delivery record that this visit created; `None` if the slip already had one.
+    pub delivery_id: Option<String>,
+    /// The person who received the slip. The value is sealed.
+    pub recipient: Option<String>,
+    /// Whether the visit has a photo.
+    pub has_photo: bool,
+    /// When the owner expects the next visit.
+    pub come_back_at: Option<Millis>,
+    /// The visitor's account.
+    pub visited_by: String,
+    /// When it took place.
+    pub visited_at: Millis,
+    /// When the service received the record of the visit.
+    pub recorded_at: Millis,
+    /// When the record of the visit was withdrawn because it was wrong.
+    pub withdrawn_at: Option<Millis>,
+}
+
+pub fn add(conn: &mut Connection, visit: &Visit, photo: Option<&str>) -> Result<()> {
+    diesel::insert_into(door_visits::table).values(visit).execute(conn)?;
+    if let Some(photo) = photo {
+        let row = (door_photos::id.eq(&visit.id), door_photos::poll_id.eq(&visit.poll_id), door_photos::sealed.eq(photo));
+        diesel::insert_into(door_photos::table).values(row).execute(conn)?;
+    }
+    Ok(())
+}
+
+/// Finds a visit by id, without filtering by poll.
+pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Visit>> {
+    Ok(door_visits::table.find(id).select(Visit::as_select()).first(conn).optional()?)
+}
+
+/// The visits to the voters with numbers in `from..=to`, oldest first.
+pub fn list_in_range(conn: &mut Connection, poll: &str, (from, to): (i64, i64)) -> Result<Vec<Visit>> {
+    let rows = door_visits::table.filter(door_visits::poll_id.eq(poll));
+    let rows = rows.filter(door_visits::number.ge(from)).filter(door_visits::number.le(to));
+    Ok(rows.order((door_visits::visited_at, door_visits::place)).select(Visit::as_select()).load(conn)?)
+}
+
+/// The visits with one of these outcomes, oldest first, without withdrawn ones.
+pub fn list_by_outcomes(conn: &mut Connection, poll: &str, outcomes: &[Outcome]) -> Result<Vec<Visit>> {
+    let rows = door_visits::table.filter(door_visits::poll_id.eq(poll)).filter(door_visits::withdrawn_at.is_null());
+    let rows = rows.filter(door_visits::outcome.eq_any(outcomes)).order((door_visits::visited_at, door_visits::place));
+    Ok(rows.select(Visit::as_select()).load(conn)?)
+}
+
+/// Marks the record of a visit as wrong.
+pub fn withdraw(conn: &mut Connection, id: &str, now: Millis) -> Result<()> {
+    diesel::update(door_visits::table.find(id)).set(door_visits::withdrawn_at.eq(now)).execute(conn)?;
+    Ok(())
+}
+
+/// Links a visit to the record of its delivery.
+pub fn link_delivery(conn: &mut Connection, id: &str, delivery: &str) -> Result<()> {
+    diesel::update(door_visits::table.find(id)).set(door_visits::delivery_id.eq(delivery)).execute(conn)?;
+    Ok(())
+}
+
+pub fn photo(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+    Ok(door_photos::table.find(id).select(door_photos::sealed).first(conn).optional()?)
+}
+
+/// Returns the rule that says which of the poll's deliveries need a photo, if one was set.
+pub fn photo_rule(conn: &mut Connection, poll: &str) -> Result<Option<PhotoRule>> {
+    Ok(photo_rules::table.find(poll).select(photo_rules::demand).first(conn).optional()?)
+}
+
+/// Sets a poll's photo rule. The caller must have locked the poll.
+pub fn set_photo_rule(conn: &mut Connection, poll: &str, rule: PhotoRule) -> Result<()> {
+    diesel::delete(photo_rules::table.find(poll)).execute(conn)?;
+    let row = (photo_rules::poll_id.eq(poll), photo_rules::demand.eq(rule));
+    diesel::insert_into(photo_rules::table).values(row).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,224 @@
+//! The voters of each poll, with their credentials. They are copied from the roll when it is frozen for the poll.
+
+use yepiao_election::log::opening::Maker;
+
+use crate::base::prelude::*;
+use crate::base::schema::{poll_voters, slips, voter_lists};
+use crate::{Connection, Millis, Result, insert_many, load_where_in};
+
+/// The frozen voter list of a poll.
+#[derive(Debug, Queryable, Selectable, Insertable)]
+#[diesel(table_name = voter_lists, treat_none_as_default_value = false)]
+pub struct VoterList {
+    pub poll_id: String,
+    pub roll_version_id: String,
+    pub made_by: Maker,
+    /// The reason that staff gave for letting the service, instead of a credential authority, generate the credentials.
+    pub because: Option<String>,
+    /// The account that froze the voter list.
+    pub frozen_by: String,
+    pub frozen_at: Millis,
+    /// Number of voters.
+    pub people: i64,
+    /// Total area of the voters, in 0.01 m².
+    pub area: i64,
+    /// Whether all of its voters are written. Until then the list is hidden.
+    pub complete: bool,
+    /// Number of voters whose frozen phone number the staff had changed or first given shortly before.
+    pub changed_phones: i64,
+}
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = poll_voters, treat_none_as_default_value = false)]
+pub struct Voter {
+    /// UUIDv7.
+    pub id: String,
+    pub poll_id: String,
+    /// The voter's number on the masked roll.
+    pub number: i64,
+    /// Area in 0.01 m².
+    pub area: i64,
+    /// The building to which the slip is delivered.
+    pub building: String,
+    /// The stair to which the slip is delivered.
+    pub stair: String,
+    /// The room to which the slip is delivered.
+    pub room: String,
+    /// The masked name, such as `王**`.
+    pub masked_name: String,
+    /// JSON array of the lookup keys that identify the voter's right holders.
+    pub holders: String,
+    /// The public credential.
+    pub point: Option<String>,
+    /// The sealed private credential.
+    pub credential: Option<String>,
+    /// The sealed phone number, as it was when the voter list was frozen.
+    pub phone: Option<String>,
+    /// JSON array of the addresses of the voter's other units. It lists only units whose area is counted.
+    pub other_units: String,
+}
+
+/// A voter without the sealed columns, for lists and counts of the whole poll.
+#[derive(Queryable, Selectable)]
+#[diesel(table_name = poll_voters)]
+pub struct VoterSummary {
+    /// The voter's number on the masked roll.
+    pub number: i64,
+    /// Area in 0.01 m².
+    pub area: i64,
+    /// The building to which the slip is delivered.
+    pub building: String,
+    /// The stair to which the slip is delivered.
+    pub stair: String,
+    /// The room to which the slip is delivered.
+    pub room: String,
+    /// The masked name, such as `王**`.
+    pub masked_name: String,
+    /// The public credential.
+    pub point: Option<String>,
+}
+
+/// Where a voter's slip goes, and their [`Voter::other_units`].
+#[derive(Queryable, Selectable)]
+#[diesel(table_name = poll_voters)]
+pub struct VoterAddresses {
+    pub number: i64,
+    pub building: String,
+    pub stair: String,
+    pub room: String,
+    pub other_units: String,
+}
+
+/// Creates the voter list of a poll. Returns `StoreError::Duplicate` if the poll already has one.
+pub fn freeze(conn: &mut Connection, list: &VoterList) -> Result<()> {
+    diesel::insert_into(voter_lists::table).values(list).execute(conn)?;
+    Ok(())
+}
+
+/// Finds the voter list of a poll, if it is complete.
+pub fn find_voter_list(conn: &mut Connection, poll: &str) -> Result<Option<VoterList>> {
+    let row = voter_lists::table.find(poll).filter(voter_lists::complete);
+    Ok(row.select(VoterList::as_select()).first(conn).optional()?)
+}
+
+/// Whether the voters of a poll are being written.
+pub fn is_being_written(conn: &mut Connection, poll: &str) -> Result<bool> {
+    let row = voter_lists::table.find(poll).filter(voter_lists::complete.eq(false));
+    Ok(diesel::select(diesel::dsl::exists(row)).get_result(conn)?)
+}
+
+/// Records that a list is still being written. Returns false if the list no longer exists.
+pub fn record_heartbeat(conn: &mut Connection, poll: &str, now: Millis) -> Result<bool> {
+    let row = voter_lists::table.find(poll).filter(voter_lists::complete.eq(false));
+    Ok(diesel::update(row).set(voter_lists::frozen_at.eq(now)).execute(conn)? == 1)
+}
+
+/// Makes a list visible once all its voters are written. Returns false if it no longer exists.
+pub fn mark_complete(conn: &mut Connection, poll: &str, now: Millis) -> Result<bool> {
+    let row = voter_lists::table.find(poll).filter(voter_lists::complete.eq(false));
+    let change = (voter_lists::complete.eq(true), voter_lists::frozen_at.eq(now));
+    Ok(diesel::update(row).set(change).execute(conn)? == 1)
+}
+
+/// Returns the poll id of an incomplete voter list that has not been written to since `since`.
+pub fn find_abandoned_list(conn: &mut Connection, since: Millis) -> Result<Option<String>> {
+    let rows = voter_lists::table.filter(voter_lists::complete.eq(false)).filter(voter_lists::frozen_at.lt(since));
+    Ok(rows.select(voter_lists::poll_id).first(conn).optional()?)
+}
+
+/// Deletes up to `limit` voters, and their slips, from an abandoned list. If no voters are left, deletes the list.
+pub fn delete_abandoned_batch(conn: &mut Connection, poll: &str, limit: i64) -> Result<()> {
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).order(poll_voters::number).limit(limit);
+    let numbers: Vec<i64> = rows.select(poll_voters::number).load(conn)?;
+    let Some(last) = numbers.last() else {
+        diesel::delete(voter_lists::table.find(poll).filter(voter_lists::complete.eq(false))).execute(conn)?;
+        return Ok(());
+    };
+    diesel::delete(slips::table.filter(slips::poll_id.eq(poll)).filter(slips::number.le(last))).execute(conn)?;
+    let voters = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::number.le(last));
+    diesel::delete(voters).execute(conn)?;
+    Ok(())
+}
+
+pub fn add(conn: &mut Connection, voters: &[Voter]) -> Result<()> {
+    insert_many!(conn, poll_voters::table, voters);
+    Ok(())
+}
+
+/// All voters of a poll, in the order of the roll.
+pub fn all(conn: &mut Connection, poll: &str) -> Result<Vec<Voter>> {
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).order(poll_voters::number);
+    Ok(rows.select(Voter::as_select()).load(conn)?)
+}
+
+pub fn list_by_stair(conn: &mut Connection, poll: &str, building: &str, stair: &str) -> Result<Vec<Voter>> {
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::building.eq(building));
+    Ok(rows.filter(poll_voters::stair.eq(stair)).select(Voter::as_select()).load(conn)?)
+}
+
+pub fn list_addresses(conn: &mut Connection, poll: &str) -> Result<Vec<VoterAddresses>> {
+    Ok(poll_voters::table.filter(poll_voters::poll_id.eq(poll)).select(VoterAddresses::as_select()).load(conn)?)
+}
+
+/// Public credential and area of every voter, without the other columns, which are much larger.
+pub fn credentials_and_areas(conn: &mut Connection, poll: &str) -> Result<Vec<(Option<String>, i64)>> {
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
+    Ok(rows.select((poll_voters::point, poll_voters::area)).load(conn)?)
+}
+
+/// Returns the public credential and the voter number of every voter who has a credential.
+pub fn credentials(conn: &mut Connection, poll: &str) -> Result<Vec<(String, i64)>> {
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::point.is_not_null());
+    Ok(rows.select((poll_voters::point.assume_not_null(), poll_voters::number)).load(conn)?)
+}
+
+/// The area (0.01 m²) of the voter with this public credential.
+pub fn area(conn: &mut Connection, poll: &str, credential: &str) -> Result<Option<i64>> {
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::point.eq(credential));
+    Ok(rows.select(poll_voters::area).first(conn).optional()?)
+}
+
+/// Returns a page of voters with a number greater than `after`, in the order of the roll.
+pub fn summaries(conn: &mut Connection, poll: &str, after: i64, limit: i64) -> Result<Vec<VoterSummary>> {
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::number.gt(after));
+    Ok(rows.order(poll_voters::number).limit(limit).select(VoterSummary::as_select()).load(conn)?)
+}
+
+pub fn by_number(conn: &mut Connection, poll: &str, number: i64) -> Result<Option<Voter>> {
+    let row = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::number.eq(number));
+    Ok(row.select(Voter::as_select()).first(conn).optional()?)
+}
+
+/// Voters with these public credentials.
+pub fn by_credentials(conn: &mut Connection, poll: &str, credentials: &[String]) -> Result<Vec<Voter>> {
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).select(Voter::as_select());
+    Ok(load_where_in!(conn, rows, poll_voters::point, credentials))
+}
+
+/// Returns the number of all voters and the number of voters without a credential.
+pub fn count(conn: &mut Connection, poll: &str) -> Result<(i64, i64)> {
+    let all = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
+    let missing = all.filter(poll_voters::point.is_null()).count().get_result(conn)?;
+    Ok((all.count().get_result(conn)?, missing))
+}
+
+/// Deletes all public credentials of a poll. Called before new ones are imported.
+pub fn clear_credentials(conn: &mut Connection, poll: &str) -> Result<()> {
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
+    diesel::update(rows).set(poll_voters::point.eq(None::<String>)).execute(conn)?;
+    Ok(())
+}
+
+/// Sets a voter's public credential. Returns whether the voter exists.
+pub fn set_credential(conn: &mut Connection, poll: &str, id: &str, point: &str) -> Result<bool> {
+    let row = poll_voters::table.find(id).filter(poll_voters::poll_id.eq(poll));
+    Ok(diesel::update(row).set(poll_voters::point.eq(point)).execute(conn)? == 1)
+}
+
+/// Deletes the private credentials and phone numbers of a poll.
+pub fn erase_secrets(conn: &mut Connection, poll: &str) -> Result<()> {
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
+    let change = (poll_voters::credential.eq(None::<String>), poll_voters::phone.eq(None::<String>));
+    diesel::update(rows).set(change).execute(conn)?;
+    Ok(())
+}

@@ -1,0 +1,137 @@
+//! Requests for a paper ballot or a new slip.
+
+use diesel::dsl::sql;
+use diesel::sql_types::Bool;
+use yepiao_assembly::course::Phase;
+
+use crate::base::prelude::*;
+use crate::base::schema::{poll_voters, polls, voter_requests};
+use crate::voting::slip_delivery::is_delivered_sql;
+use crate::voting::voter::VoterSummary;
+use crate::{Connection, Millis, Result, column_enum};
+
+column_enum! {
+    /// What a voter asks for.
+    pub enum RequestKind {
+        /// A paper ballot.
+        Paper,
+        /// A new slip.
+        Slip,
+    }
+}
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = voter_requests, treat_none_as_default_value = false)]
+pub struct VoterRequest {
+    /// UUIDv7.
+    pub id: String,
+    pub poll_id: String,
+    pub number: i64,
+    pub wants: RequestKind,
+    /// Whether the voter used their slip to make the request.
+    pub with_slip: bool,
+    /// Always written as false, because the column is `NOT NULL` without a default. It is never read: a request that a vote
+    /// hid would show the vote.
+    pub ends_with_vote: bool,
+    /// When the voter first made the request.
+    pub asked_at: Millis,
+    /// When it was fulfilled or marked as done.
+    pub ended_at: Option<Millis>,
+    /// The numbers that owners who are away have left. JSON; sealed.
+    pub callbacks: Option<String>,
+    /// Whether only owners who are away have asked.
+    pub is_remote: bool,
+}
+
+/// Inserts a request. Returns `StoreError::Duplicate` if the voter already has an open request of this kind.
+pub fn add(conn: &mut Connection, request: &VoterRequest) -> Result<()> {
+    diesel::insert_into(voter_requests::table).values(request).execute(conn)?;
+    Ok(())
+}
+
+pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<VoterRequest>> {
+    let row = voter_requests::table.find(id).filter(voter_requests::poll_id.eq(poll));
+    Ok(row.select(VoterRequest::as_select()).first(conn).optional()?)
+}
+
+/// Finds a voter's open request of this kind.
+pub fn find_open_request(conn: &mut Connection, (poll, number): (&str, i64), kind: RequestKind) -> Result<Option<VoterRequest>> {
+    let rows = voter_requests::table.filter(voter_requests::poll_id.eq(poll)).filter(voter_requests::number.eq(number));
+    let row = rows.filter(voter_requests::wants.eq(kind)).filter(voter_requests::ended_at.is_null());
+    Ok(row.select(VoterRequest::as_select()).first(conn).optional()?)
+}
+
+/// Updates an open request when the voter repeats it.
+pub fn renew(conn: &mut Connection, request: &VoterRequest) -> Result<()> {
+    let change = (
+        voter_requests::with_slip.eq(request.with_slip),
+        voter_requests::callbacks.eq(request.callbacks.as_deref()),
+        voter_requests::is_remote.eq(request.is_remote),
+    );
+    diesel::update(voter_requests::table.find(&request.id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+/// Ends a request, or with `None` opens it again.
+pub fn set_end(conn: &mut Connection, id: &str, ended_at: Option<Millis>) -> Result<()> {
+    diesel::update(voter_requests::table.find(id)).set(voter_requests::ended_at.eq(ended_at)).execute(conn)?;
+    Ok(())
+}
+
+pub fn erase_callbacks(conn: &mut Connection, poll: &str) -> Result<()> {
+    let rows = voter_requests::table.filter(voter_requests::poll_id.eq(poll));
+    diesel::update(rows).set(voter_requests::callbacks.eq(None::<String>)).execute(conn)?;
+    Ok(())
+}
+
+/// The requests of the voters with numbers in `from..=to`, oldest first.
+pub fn list_in_range(conn: &mut Connection, poll: &str, (from, to): (i64, i64)) -> Result<Vec<VoterRequest>> {
+    let rows = voter_requests::table.filter(voter_requests::poll_id.eq(poll));
+    let rows = rows.filter(voter_requests::number.ge(from)).filter(voter_requests::number.le(to));
+    Ok(rows.order((voter_requests::asked_at, voter_requests::id)).select(VoterRequest::as_select()).load(conn)?)
+}
+
+/// The ids of a community's polls that are in one of these states.
+pub fn list_polls(conn: &mut Connection, community: &str, states: &[Phase]) -> Result<Vec<String>> {
+    let rows = polls::table.filter(polls::community_id.eq(community)).filter(polls::state.eq_any(states));
+    Ok(rows.select(polls::id).load(conn)?)
+}
+
+/// Number and holders of those voters with a request whose holders contain this text. No other voter is read.
+pub fn list_requesters(conn: &mut Connection, poll: &str, holder: &str) -> Result<Vec<(i64, String)>> {
+    let numbers = voter_requests::table.filter(voter_requests::poll_id.eq(poll)).select(voter_requests::number);
+    let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).filter(poll_voters::number.eq_any(numbers));
+    let rows = rows.filter(poll_voters::holders.like(format!("%{holder}%")));
+    Ok(rows.select((poll_voters::number, poll_voters::holders)).load(conn)?)
+}
+
+/// The requests of a poll that have not ended, with their voters, oldest first.
+pub fn list_open_requests(conn: &mut Connection, poll: &str) -> Result<Vec<(VoterRequest, VoterSummary)>> {
+    let same_voter = poll_voters::poll_id.eq(voter_requests::poll_id).and(poll_voters::number.eq(voter_requests::number));
+    let rows = voter_requests::table.inner_join(poll_voters::table.on(same_voter));
+    let rows = rows.filter(voter_requests::poll_id.eq(poll)).filter(voter_requests::ended_at.is_null());
+    Ok(rows.order(voter_requests::id).select((VoterRequest::as_select(), VoterSummary::as_select())).load(conn)?)
+}
+
+/// The request is its voter's newest for a slip, and a printed slip was made for it that no delivery has brought yet.
+const AWAITS_DELIVERY_SQL: &str = concat!(
+    "(EXISTS (
+    SELECT 1 FROM slips slip
+    WHERE slip.poll_id = voter_requests.poll_id AND slip.number = voter_requests.number AND slip.void_at IS NULL
+    AND slip.sent IS NULL AND slip.issued_at >= voter_requests.ended_at AND NOT ",
+    is_delivered_sql!(),
+    ") AND NOT EXISTS (
+    SELECT 1 FROM voter_requests later
+    WHERE later.poll_id = voter_requests.poll_id AND later.number = voter_requests.number
+    AND later.wants = voter_requests.wants AND later.asked_at > voter_requests.asked_at
+))"
+);
+
+/// The ended requests of a poll whose new slip may still have to be brought, with their voters' buildings, oldest first.
+pub fn list_awaiting_delivery(conn: &mut Connection, poll: &str) -> Result<Vec<(VoterRequest, String)>> {
+    let same_voter = poll_voters::poll_id.eq(voter_requests::poll_id).and(poll_voters::number.eq(voter_requests::number));
+    let rows = voter_requests::table.inner_join(poll_voters::table.on(same_voter));
+    let rows = rows.filter(voter_requests::poll_id.eq(poll)).filter(voter_requests::wants.eq(RequestKind::Slip));
+    let rows = rows.filter(sql::<Bool>(AWAITS_DELIVERY_SQL)).order(voter_requests::asked_at);
+    Ok(rows.select((VoterRequest::as_select(), poll_voters::building)).load(conn)?)
+}
