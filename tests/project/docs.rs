@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Folders of the repository: a text in backticks that begins with one is a path.
-const FOLDERS: [&str; 8] = ["src/", "tests/", "docs/", "migrations/", "benches/", "fuzz/", "packaging/", ".github/"];
+const FOLDERS: [&str; 9] = ["crates/", "src/", "tests/", "docs/", "migrations/", "benches/", "fuzz/", "packaging/", ".github/"];
 /// Made by a build, so not there in every checkout.
 const BUILT: &str = "src/web/dist";
 
@@ -109,7 +109,7 @@ fn the_manual_names_what_exists() {
             );
             if line.starts_with('|') {
                 wrong.extend(missing(line).iter().map(|(path, name)| format!("{place}: {path} has no {name}")));
-                walked += usize::from(line.contains("| `src/"));
+                walked += usize::from(line.contains("| `src/") || line.contains("| `crates/"));
             }
         }
     }
@@ -134,11 +134,11 @@ fn named_tests(line: &str) -> Vec<(&str, &str)> {
 
 #[test]
 fn each_promise_of_security_names_its_tests_in_both_languages() {
-    let text = fs::read_to_string(".github/SECURITY.md").unwrap();
-    let (chinese, english) = text.split_once("\n# Security\n").unwrap();
-    let [chinese, english] = [chinese, english].map(|half| {
+    let chinese = fs::read_to_string("docs/manual/security.md").unwrap();
+    let english = ["docs/security.md", "docs/reference/privacy.md"].map(|page| fs::read_to_string(page).unwrap()).concat();
+    let [chinese, english] = [&chinese, &english].map(|text| {
         let is_promise = |line: &&str| line.starts_with("| ") || line.starts_with("- ") || line.contains("<!-- test: ");
-        let mut lines: Vec<&str> = half.lines().collect();
+        let mut lines: Vec<&str> = text.lines().collect();
         // A table's head is the line above its rule.
         while let Some(rule) = lines.iter().position(|line| line.starts_with("|---")) {
             lines.drain(rule - 1..=rule);

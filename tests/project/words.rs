@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 const GLOSSARY: &str = "docs/reference/glossary.md";
-const SEARCHED: [&str; 6] = ["src", "src/web/src", "docs", ".github", "README.md", "README.zh-CN.md"];
+const SEARCHED: [&str; 7] = ["crates", "src", "src/web/src", "docs", ".github", "README.md", "README.zh-CN.md"];
 /// Unless `SEARCHED` names something inside.
 const SKIPPED: [&str; 2] = [GLOSSARY, "src/web"];
 
@@ -15,17 +15,17 @@ const KEPT: [(&str, &str); 10] = [
     // "By an ID document".
     ("", "凭证件"),
     // Carriers have approved the templates word by word.
-    ("src/assembly/message/", "票单"),
-    ("src/assembly/message/", "纸质票"),
+    ("crates/assembly/src/message/", "票单"),
+    ("crates/assembly/src/message/", "纸质票"),
     // These bytes are in every record.
-    ("src/election/record/readme.zh.txt", "凭证"),
-    ("src/election/record/readme.zh.txt", "公示栏"),
-    ("src/election/record/readme.zh.txt", "纸质票"),
+    ("crates/election/src/record/readme.zh.txt", "凭证"),
+    ("crates/election/src/record/readme.zh.txt", "公示栏"),
+    ("crates/election/src/record/readme.zh.txt", "纸质票"),
     // Others write these, in a pasted agenda and in a roll's remarks.
-    ("src/assembly/spelling/", "议题"),
-    ("src/assembly/roll_import/layout/standing.rs", "冻结"),
+    ("crates/assembly/src/spelling/", "议题"),
+    ("crates/assembly/src/roll_import/layout/standing.rs", "冻结"),
     // Programs may look for this file in the bundle.
-    ("src/api/routes/voting/filing/bundle.rs", "计票/纸质票"),
+    ("crates/api-routes/src/voting/filing/bundle.rs", "计票/纸质票"),
 ];
 
 /// The words of the column "never" in the glossary's first table.
@@ -72,7 +72,7 @@ fn retired_words_do_not_come_back() {
 #[test]
 fn a_retired_word_is_found_except_where_it_is_kept() {
     let words = retired();
-    assert_eq!(used("src/api/http/problem.rs", "请用票单或纸质票，保留凭证", &words), ["票单", "纸质票", "凭证"]);
-    assert!(used("src/api/http/problem.rs", "纸质选票计票单", &words).is_empty());
-    assert_eq!(used("src/assembly/message/text.rs", "请用票单或纸质票，保留凭证", &words), ["凭证"]);
+    assert_eq!(used("crates/api/src/http/problem.rs", "请用票单或纸质票，保留凭证", &words), ["票单", "纸质票", "凭证"]);
+    assert!(used("crates/api/src/http/problem.rs", "纸质选票计票单", &words).is_empty());
+    assert_eq!(used("crates/assembly/src/message/text.rs", "请用票单或纸质票，保留凭证", &words), ["凭证"]);
 }
