@@ -1,5 +1,5 @@
 # Yepiao in a container: the program, compiled with its pages, and PostgreSQL's programs for its backups. Built by `docker compose build`,
-# which takes the arguments from .env (docs/operate/operate.md, "Mirrors").
+# which takes the arguments from .env (docs/operate/install.md, "Mirrors").
 
 # Both must be Debian 13, so that what is linked in the one is found in the other.
 ARG RUST_IMAGE=rust:1.95-trixie

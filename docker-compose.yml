@@ -1,5 +1,5 @@
 # Yepiao for production: PostgreSQL, two instances, a nightly backup, and a proxy that gets its own certificates.
-# First start, backup and upgrade: docs/operate/operate.md, "Containers".
+# First start, backup and upgrade: docs/operate/install.md, "Containers".
 
 # Docker keeps all that a container prints, unless it is told otherwise. This is 200 MB for each.
 x-logging: &logging
@@ -37,7 +37,7 @@ x-yepiao: &yepiao
     YEPIAO_LISTEN: 0.0.0.0:8080
     YEPIAO_PUBLIC_URL: https://${YEPIAO_HOST:?say in .env under which name people reach it}
     YEPIAO_SECRETS_FILE: /run/secrets/yepiao.toml
-    # The rest days of a year that was announced after this version (docs/operate/holidays.md): mount the file, e.g. "./holidays.toml:/etc/yepiao/holidays.toml:ro"
+    # The rest days of a year that was announced after this version (docs/operate/configuration.md, "Holidays"): mount the file, e.g. "./holidays.toml:/etc/yepiao/holidays.toml:ro"
     # under `volumes`, and say here:
     # YEPIAO_HOLIDAYS: /etc/yepiao/holidays.toml
     # The proxy adds the caller's address to X-Forwarded-For; without it all owners would share one limit.
@@ -48,7 +48,7 @@ x-yepiao: &yepiao
     YEPIAO_OPERATOR_CONTACT:
     YEPIAO_ICP:
     YEPIAO_POLICE_NUMBER:
-    # Messages to phones (docs/operate/gateways.md). Without a provider or an address none are sent. A provider's keys are in secrets/yepiao.toml.
+    # Messages to phones (docs/operate/sms.md). Without a provider or an address none are sent. A provider's keys are in secrets/yepiao.toml.
     YEPIAO_SMS_PROVIDER:
     YEPIAO_SMS_SIGNATURE: ${YEPIAO_SMS_SIGNATURE:-业主大会}
     YEPIAO_SMS_TEMPLATES: ${YEPIAO_SMS_TEMPLATES:-1}
@@ -60,9 +60,9 @@ x-yepiao: &yepiao
     YEPIAO_SMS_CA_FILE:
     # Where owners prove who they are at a real-name service (docs/operate/gateways.md); without an address nobody is sent to one.
     YEPIAO_IDENTITY_URL:
-    # The robot of a group chat that is told of trouble (docs/operate/alerts.md).
+    # The robot of a group chat that is told of trouble (docs/operate/monitoring.md, "Alerts").
     YEPIAO_ALERT_URL:
-    # A time-stamp authority by RFC 3161 (docs/verify/stamps.md); without an address nothing is stamped.
+    # A time-stamp authority by RFC 3161 (docs/spec/stamps.md); without an address nothing is stamped.
     YEPIAO_TSA_URL:
   secrets: [pgpass, yepiao.toml]
   depends_on:

@@ -26026,7 +26026,7 @@ components:
       additionalProperties: false
     BoardCheckpoint:
       type: object
-      description: The signed head of an estate's board. `docs/verify/evidence.md` has the formats.
+      description: The signed head of an estate's board. `docs/spec/evidence.md` has the formats.
       required:
       - key
       - fingerprint

@@ -3,7 +3,7 @@
 //! Two layers can be read alone and decide everything a stranger has to believe: [`crypto`] (pure mathematics on one group)
 //! and [`election`] (pure rules: ballots, archives, tallies, the audit). They know no file system beyond the bytes handed to
 //! them, no clock, no network and no environment; randomness is a parameter. `tests/project/layers.rs` holds that. What they implement is
-//! specified in `docs/verify/protocol.md`.
+//! specified in `docs/spec/protocol.md`.
 //!
 //! The items documented here are the stable API. The `yepiao-*` crates that implement them are internal, and so are their items marked
 //! `#[doc(hidden)]`.

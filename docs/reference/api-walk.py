@@ -195,7 +195,7 @@ def key_of(trustee):
 
 def issue_slips(chair, poll):
     step("The chair freezes the voter list, has the opening signed, and fetches each voter's slip with its QR link.")
-    # With "authority", an outside party generates the credentials and the service never sees them: see credentials.md.
+    # With "authority", an outside party generates the credentials and the service never sees them: see docs/guide/trustees.md.
     chair.post(f"{poll.path}/voters", {"made_by": "service", "because": "业主同意由系统制作"})
     chair.post(f"{poll.path}/opening", {})
     slips = chair.post(f"{poll.path}/slips/print", {})["slips"]
@@ -229,7 +229,7 @@ def vote(anybody, poll, slips):
 def count(anybody, poll, trustees):
     step("The voting closes. Two trustees check the record, sign it, and decrypt the totals; no single ballot is decrypted.")
     skip_days(anybody, 8)
-    # Real trustees compare digits by telephone before they sign, instead of --not-compared: see trustees.md.
+    # Real trustees compare digits by telephone before they sign, instead of --not-compared: see docs/guide/trustees.md.
     for stage, command, contribution in [("signing", ["sign", "--not-compared"], "signature"), ("decrypting", ["decrypt"], "share")]:
         wait_for(f"the stage {stage}", lambda: anybody.get(f"{poll.public}/count")["stage"] == stage)
         Path(f"{stage}.zip").write_bytes(anybody.get(f"{poll.public}/record"))

@@ -1,4 +1,4 @@
-// Writes tests/vectors/evidence-v1.json from docs/verify/evidence.md alone. It shares no code with either verifier, and it does not
+// Writes tests/vectors/evidence-v1.json from docs/spec/evidence.md alone. It shares no code with either verifier, and it does not
 // count: each total, status and fault is stated beside the lines that lead to it.
 //
 //     node tests/tools/evidence-vectors.mjs > tests/vectors/evidence-v1.json

@@ -65,7 +65,7 @@ fn describe_fault(fault: &MoveFault, lang: Language) -> Unusable {
             "这个文件是备份，可能缺最新的选票。请搬服务自己的数据库，或者先用 yepiao restore 恢复".into()
         }
         (Language::Chinese, MoveFault::MovedElsewhere) => {
-            "这个数据库已经搬到另一个 PostgreSQL 数据库，请用那一个；那一个丢了的话，请看 docs/operate/move.md".into()
+            "这个数据库已经搬到另一个 PostgreSQL 数据库，请用那一个；那一个丢了的话，请看 docs/operate/postgresql.md".into()
         }
         (Language::Chinese, MoveFault::TargetInUse) => "这个 PostgreSQL 数据库里已经有账号或小区，请换一个新的空数据库".into(),
         (Language::Chinese, MoveFault::TableDiffers(table)) => format!("两边的 {table} 表不一样，没有搬"),

@@ -1,6 +1,6 @@
 //! `yepiao verify`: checks a record, an archive or an evidence file, and says what came of it.
 //!
-//! A zip that lists `evidence.json` claims to be evidence; `docs/verify/evidence.md` has its exit codes.
+//! A zip that lists `evidence.json` claims to be evidence; `docs/spec/evidence.md` has its exit codes.
 //!
 //! Exit codes of a record: a zip that can be read and lists `manifest.json` claims to be one, and anything wrong with it, or a
 //! failed `--against`, `--checkpoint`, `--later` or `--receipt`, makes it invalid (1); any other file cannot be used (2).

@@ -40,7 +40,7 @@ fn every_page_ends_with_the_numbers_and_the_offline_pages_keep_their_bytes() {
         assert!(without.text.contains("href=\"/privacy\"") && !without.text.contains("beian"), "{path}: {}", without.text);
         assert_ne!(without.etag(), page.etag(), "{path}");
     }
-    // Only the verifier differs from the build: it has the version, inserted as docs/develop/pages.md says.
+    // Only the verifier differs from the build: it has the version, inserted as docs/develop/web.md says.
     let version = program(&["--version"]).ok();
     let mark = format!("name=\"generator\" content=\"{}\"", version.trim_end());
     assert!(filed.get("/verify").text.contains(&mark));
@@ -58,7 +58,8 @@ fn every_page_ends_with_the_numbers_and_the_offline_pages_keep_their_bytes() {
 fn the_privacy_notice_is_made_of_the_settings_and_the_table_of_erasure() {
     let gateway = Gateway::new();
     let server = Server::of_the_program_with(None, &[&SETTINGS[..], &["--sms-url", &gateway.url]].concat());
-    let security = include_str!("../../../.github/SECURITY.md");
+    let security =
+        concat!(include_str!("../../../docs/manual/security.md"), include_str!("../../../docs/reference/privacy.md"));
     for (path, head, sms) in [("/privacy", "| 内容 | 为什么 |", "短信公司"), ("/privacy/en", "| what | why |", "SMS company")]
     {
         let page = server.get(path);

@@ -87,6 +87,9 @@ fn add_common_parts(operation: &mut Operation, is_post: bool, is_public: bool) {
     // Handlers in different files can have the same name, so the tag is added as a prefix to make the operation id unique.
     let tag = operation.tags.iter().flatten().next().cloned().unwrap_or_default();
     operation.operation_id = operation.operation_id.take().map(|name| format!("{tag}_{name}"));
+    // A summary is shown on one line, even if its doc comment is wrapped.
+    operation.summary = operation.summary.take().map(|summary| summary.replace('\n', " "));
+
     let problem = ContentBuilder::new().schema(Some(Ref::from_schema_name("Problem"))).build();
     let needs_no_session = operation.security.is_some();
     let error_response = ResponseBuilder::new()

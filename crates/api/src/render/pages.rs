@@ -51,7 +51,7 @@ const API_DOCS_PAGE: &str = "api-docs.html";
 /// Maps URL paths to page files. SMS messages link to `/r`, where owners who live elsewhere enter their slip's serial. People
 /// often type incomplete paths, so `/v` and `/p` are pages too. They also type trailing slashes, so [`mount`] adds each path with
 /// a trailing slash as well.
-const PAGES: [(&str, &str); 25] = [
+const PAGES: [(&str, &str); 26] = [
     ("/v/{poll}", "vote.html"),
     ("/v", "vote.html"),
     ("/r", "vote.html"),
@@ -78,6 +78,7 @@ const PAGES: [(&str, &str); 25] = [
     ("/help/next", "help-next.html"),
     ("/help/operator", "help-operator.html"),
     ("/help/owners", "help-owners.html"),
+    ("/help/security", "help-security.html"),
     ("/help/tellers", "help-tellers.html"),
     ("/help/trustees", "help-trustees.html"),
 ];

@@ -1,6 +1,6 @@
 //! Texts of SMS as carriers approve them now. Each says one thing, and what may vary is short.
 //!
-//! The rules are those that Alibaba Cloud, Tencent Cloud and Huawei Cloud publish; `docs/operate/gateways.md` links them. A text with a code
+//! The rules are those that Alibaba Cloud, Tencent Cloud and Huawei Cloud publish; `docs/operate/sms.md` links them. A text with a code
 //! is registered as 验证码: it names its purpose, has the code as its only value, and neither a link nor anybody to call. Every other
 //! text is a notice 通知: it does not mention codes, a link is part of the fixed words, and a value has at most six letters and digits.
 //!

@@ -3,7 +3,7 @@
 //! A number is `Σ limb_i · 2^(51·i)`. **Every limb is below 2^51 + 2^18**, because every operation ends with [`Field::carry`]. So limbs
 //! fit the multiplier, which reads 52 bits, and nothing overflows a lane.
 //!
-//! Where time counts, macros write the limbs out: a release is optimised for size, and would neither unroll loops nor inline much.
+//! Where time counts, macros write the limbs out: their speed then does not depend on whether the compiler unrolls loops or inlines.
 
 use std::arch::x86_64::{
     __m256i, __m512i as Vector, __mmask8 as Mask, _mm256_extract_epi64 as word, _mm512_add_epi64 as add, _mm512_and_si512 as and,

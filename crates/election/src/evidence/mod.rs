@@ -1,6 +1,6 @@
 //! Evidence for an estate's board and its named lists: what the estate's key signs, the file `evidence.zip`, and its audit.
 //!
-//! It shows that something was changed afterwards, not that an owner really gave a line. `docs/verify/evidence.md` specifies every
+//! It shows that something was changed afterwards, not that an owner really gave a line. `docs/spec/evidence.md` specifies every
 //! byte. Owners keep receipts for years, so nothing that is hashed or signed here may change its form.
 
 pub mod audit;

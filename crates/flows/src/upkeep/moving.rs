@@ -31,7 +31,7 @@ pub enum MoveFault {
     )]
     SourceIsBackup,
     #[error(
-        "this database was moved to another PostgreSQL database; use that one, or see \"If the new database is lost\" in docs/operate/move.md"
+        "this database was moved to another PostgreSQL database; use that one, or see \"If the new database is lost\" in docs/operate/postgresql.md"
     )]
     MovedElsewhere,
     #[error("the PostgreSQL database has accounts or estates already; give a new, empty one")]

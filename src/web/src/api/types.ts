@@ -8719,7 +8719,7 @@ export interface components {
             /** Format: int64 */
             spent: number;
         };
-        /** @description The signed head of an estate's board. `docs/verify/evidence.md` has the formats. */
+        /** @description The signed head of an estate's board. `docs/spec/evidence.md` has the formats. */
         BoardCheckpoint: {
             /** @description A signed note. */
             checkpoint: string;

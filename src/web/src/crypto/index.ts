@@ -1,7 +1,7 @@
 /**
  * The ballot cryptography: the second implementation, independent of the one in Rust, and held to it by `tests/vectors`.
  *
- * Why two: an error in one shows as a difference. This one is written from `src/protocol.md`; where it says "protocol.md", that
+ * Why two: an error in one shows as a difference. This one is written from `docs/spec/protocol.md`; where it says "protocol.md", that
  * text is meant. What pages need is named here; the rest is inside.
  */
 import './old-browsers.ts';

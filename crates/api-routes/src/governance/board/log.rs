@@ -19,7 +19,7 @@ pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_board_checkpoint, show_board_log, download_entry_evidence);
 }
 
-/// The signed head of an estate's board. `docs/verify/evidence.md` has the formats.
+/// The signed head of an estate's board. `docs/spec/evidence.md` has the formats.
 #[derive(Serialize, ToSchema)]
 struct BoardCheckpoint {
     /// The estate's public key. It also signs the receipts and the ends of lists.

@@ -1,5 +1,5 @@
 //! Lists every kind of personal data with its purpose, audience and retention period. The staff pages and `/privacy` show this
-//! table, and `SECURITY.md` has a copy.
+//! table, and `docs/reference/privacy.md` and `docs/manual/security.md` have copies.
 
 use yepiao_election::language::Text;
 
@@ -370,7 +370,8 @@ mod tests {
 
     #[test]
     fn the_security_notes_have_this_table_in_both_languages() {
-        let page = include_str!("../../../../../.github/SECURITY.md");
+        let page =
+            concat!(include_str!("../../../../../docs/manual/security.md"), include_str!("../../../../../docs/reference/privacy.md"));
         for (language, header_row) in
             ["| 内容 | 为什么 | 给谁看 | 到什么时候 |", "| what | why | who sees it | until |"].into_iter().enumerate()
         {

@@ -1,4 +1,4 @@
-/** The audit of `evidence.zip`, written from docs/verify/evidence.md and apart from the program's. The steps are those of its table. */
+/** The audit of `evidence.zip`, written from docs/spec/evidence.md and apart from the program's. The steps are those of its table. */
 import { fromHex, hex } from '../../crypto/bytes.ts';
 import { Fault } from '../../crypto/fault.ts';
 import { digestOfText } from '../../crypto/hash.ts';

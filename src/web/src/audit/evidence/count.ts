@@ -1,4 +1,4 @@
-/** Which lines of a list count, their totals and the verdict, by "The count" in docs/verify/evidence.md. */
+/** Which lines of a list count, their totals and the verdict, by "The count" in docs/spec/evidence.md. */
 import { majorityOf, type Subject } from '../outcome/law.ts';
 import { readMatter, type MatterVerdict } from '../outcome/matter.ts';
 import { equals, isWithin, sumOf, ZERO, type Weight } from '../outcome/weight.ts';

@@ -1,4 +1,4 @@
-/** Why an evidence file is refused. The names are those of docs/verify/evidence.md and of `yepiao verify`. */
+/** Why an evidence file is refused. The names are those of docs/spec/evidence.md and of `yepiao verify`. */
 
 export type EvidenceCheck =
   | 'container'

@@ -1,4 +1,4 @@
-/** The files of a list, as docs/verify/evidence.md defines them. Each reader throws a `Fault` for another form. */
+/** The files of a list, as docs/spec/evidence.md defines them. Each reader throws a `Fault` for another form. */
 import { textOf, utf8 } from '../../crypto/bytes.ts';
 import { Fault } from '../../crypto/fault.ts';
 import type { Reader } from '../../crypto/json.ts';

@@ -1,4 +1,4 @@
-/** An estate's key and the notes that owners keep (docs/verify/evidence.md). Small, because the owners' pages load it too. */
+/** An estate's key and the notes that owners keep (docs/spec/evidence.md). Small, because the owners' pages load it too. */
 import { base64url, fromBase64, fromBase64url, hex, textOf, utf8 } from '../../crypto/bytes.ts';
 import { VerifyingKey } from '../../crypto/ed25519.ts';
 import { Fault } from '../../crypto/fault.ts';

@@ -3,7 +3,7 @@ import type { Schema } from '../../base/asked.ts';
 
 export type Receipt = Schema<'ListReceipt'>;
 
-/** What the pages compare of a hashed line (docs/verify/evidence.md). */
+/** What the pages compare of a hashed line (docs/spec/evidence.md). */
 export interface ReceiptLine {
   readonly number: number;
   readonly answers: readonly (readonly number[])[];
