@@ -7,7 +7,7 @@
 #   QUIET_SECONDS   without progress, after which a step is ended (watchdog.sh), else 900
 #   WEB_SECONDS     the same for the steps of the pages, else QUIET_SECONDS
 
-[ "$(uname -s)" = Linux ] || { echo "These scripts need Linux. Elsewhere run: cargo test --release" >&2; exit 2; }
+[ "$(uname -s)" = Linux ] || { echo "These scripts need Linux. Elsewhere run: cargo test --release --workspace" >&2; exit 2; }
 # shellcheck source=watchdog.sh
 . tests/tools/watchdog.sh
 PATH=$PWD/target/tools/bin:$PATH
@@ -108,7 +108,7 @@ build_program() {
 # Stories mostly wait, so twice as many as cores run at once.
 cargo_test() {
   TMPDIR=$databases RUST_TEST_THREADS=${RUST_TEST_THREADS:-$(($(nproc) * 2))} YEPIAO_UNOPTIMISED_TESTS=1 \
-    RUSTC_WRAPPER=${RUSTC_WRAPPER:-$PWD/tests/tools/rustc-for-tests} cargo test --locked --release --no-fail-fast "$@"
+    RUSTC_WRAPPER=${RUSTC_WRAPPER:-$PWD/tests/tools/rustc-for-tests} cargo test --locked --release --workspace --no-fail-fast "$@"
 }
 
 # count_tests COMMAND…: counts the lines of cargo's test runner. A run that fails without a failed test (it did not compile, or was
