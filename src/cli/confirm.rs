@@ -20,7 +20,8 @@ const ATTEMPTS: usize = 3;
 
 /// Asks on the terminal. `None` where nobody can answer: no terminal, or the end of the input.
 fn ask(prompt: &str, lang: Language) -> Result<Option<String>, Unusable> {
-    let (input, mut out) = (io::stdin(), io::stderr());
+    let input = io::stdin();
+    let mut out = io::stderr();
     if !input.is_terminal() {
         return Ok(None);
     }
@@ -90,7 +91,8 @@ fn first_difference(digest: Digest, heard: &str) -> Option<usize> {
     };
     let plain = |text: &str| text.chars().filter_map(digit).collect::<Vec<char>>();
     let between = |character: char| digit(character).is_some() || " \u{3000}\t-－·,，".contains(character);
-    let (own, theirs) = (plain(&digest.spoken()), plain(heard));
+    let own = plain(&digest.spoken());
+    let theirs = plain(heard);
     if theirs.len() != own.len() || !heard.chars().all(between) {
         return Some(0);
     }

@@ -11,7 +11,8 @@ pub(super) fn draw(text: &str) -> String {
     let Ok(code) = QrCode::with_error_correction_level(text, EcLevel::L) else { return String::new() };
     let side = code.width();
     let dark = |x: usize, y: usize| {
-        let (x, y) = (x.checked_sub(QUIET), y.checked_sub(QUIET));
+        let x = x.checked_sub(QUIET);
+        let y = y.checked_sub(QUIET);
         matches!((x, y), (Some(x), Some(y)) if x < side && y < side && code[(x, y)] == Color::Dark)
     };
     let style = Style::new().fg_color(Some(AnsiColor::Black.into())).bg_color(Some(AnsiColor::BrightWhite.into()));

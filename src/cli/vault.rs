@@ -142,7 +142,8 @@ impl<'p> Vault<'p> {
         file.sync_all().and_then(|()| sync_folder(path)).map_err(|error| cannot_write(path, &error, lang))?;
         // An editor may have left blanks at the ends. Earlier versions took a file's byte order mark for the first character.
         let variants = [passphrase.trim().to_owned(), ["\u{feff}", passphrase.as_str()].concat()].map(Zeroizing::new);
-        let (mut decrypted, mut passphrase) = (age::decrypt(&encrypted, &passphrase), passphrase);
+        let mut decrypted = age::decrypt(&encrypted, &passphrase);
+        let mut passphrase = passphrase;
         for variant in variants {
             if matches!(decrypted, Err(AgeFault::Passphrase)) && *variant != *passphrase {
                 (decrypted, passphrase) = (age::decrypt(&encrypted, &variant), variant);
@@ -320,7 +321,9 @@ mod tests {
     #[test]
     fn a_vault_has_one_name() {
         let folder = tempfile::tempdir().unwrap();
-        let (path, link, twin) = (folder.path().join("key"), folder.path().join("link"), folder.path().join("twin"));
+        let path = folder.path().join("key");
+        let link = folder.path().join("link");
+        let twin = folder.path().join("twin");
         NewVault::create(&path, b"one", "passphrase", work(), LANG).ok().unwrap().finish().ok().unwrap();
         std::os::unix::fs::symlink(&path, &link).unwrap();
         assert!(open(&link, "passphrase").err().unwrap().contains("is a link"));

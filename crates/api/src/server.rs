@@ -36,7 +36,8 @@ impl Service {
         let listener = TcpListener::bind(listen_address).map_err(StartFault::Listen)?;
         let address = listener.local_addr().map_err(StartFault::Listen)?;
         self.check_clock(true)?;
-        let (workers, handle_signals) = (self.workers, self.handles_signals);
+        let workers = self.workers;
+        let handle_signals = self.handles_signals;
         let connections = open_files::connections_per_worker(workers, self.pool().max_size());
         // Keep the grace period short in the demo: a visitor is waiting for the restart, and their browser keeps connections
         // open.

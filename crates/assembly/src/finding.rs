@@ -140,7 +140,8 @@ impl Finding {
                 [format!("《{notice}》还没有定稿和张贴"), format!("This notice still has to be finished and posted: {notice_en}")]
             }
             Self::NoticeUnposted(_, places) => {
-                let ([zh, _], [_, en]) = (name_some(places, "处"), name_some(&quote_all(places), ""));
+                let [zh, _] = name_some(places, "处");
+                let [_, en] = name_some(&quote_all(places), "");
                 [format!("《{notice}》还缺张贴照片：{zh}"), format!("A notice ({notice_en}) still needs photos from these places: {en}")]
             }
             Self::PeriodsOverlap { kind: Kind::Meeting, last_day, .. } => [
@@ -155,7 +156,8 @@ impl Finding {
                 [format!("报名到 {} 24:00 才截止", say_day(*day)), format!("Nominations are open until the end of {day}")]
             }
             Self::Namesakes(names) => {
-                let ([zh, _], [_, en]) = (name_some(names, "个姓名"), name_some(&quote_all(names), ""));
+                let [zh, _] = name_some(names, "个姓名");
+                let [_, en] = name_some(&quote_all(names), "");
                 [format!("有候选人同名：{zh}"), format!("Candidates share a name: {en}")]
             }
             Self::Candidates(warning) => [Language::Chinese, Language::English]
@@ -184,7 +186,8 @@ impl Finding {
                 format!("With these dates, voting would begin after {day}, the limit for the owners' petition"),
             ],
             Self::CandidateTrustees(names) => {
-                let ([zh, _], [_, en]) = (name_some(names, "位"), name_some(&quote_all(names), ""));
+                let [zh, _] = name_some(names, "位");
+                let [_, en] = name_some(&quote_all(names), "");
                 [format!("计票受托人{zh}和候选人同名"), format!("Trustees who have a candidate's name: {en}")]
             }
             Self::SameTitle => {

@@ -229,7 +229,8 @@ impl<'r> Planner<'r> {
 
     /// All stages from the publication of the roll to the filing.
     pub fn plan(&self, history: &History) -> Result<Vec<Stage>, CalendarFault> {
-        let (rules, calendar) = (self.rules, self.calendar());
+        let rules = self.rules;
+        let calendar = self.calendar();
         let formed = history.formed.filter(|_| !history.has_roll);
         let earliest = formed.map_or(Ok(history.today), |formed| add_days(formed, self.pace().roll))?;
         let mut plan = Draft { planner: self, history, stages: Vec::new(), earliest };

@@ -75,7 +75,8 @@ impl Search {
     /// Whether this is the number of something, `17` or `K7P4-92XD`, or the beginning of such a serial.
     pub fn is_number(&self, number: &str) -> bool {
         let own = |text: &str| text.replace('-', "").to_lowercase();
-        let (asked, number) = (own(&self.text), own(number));
+        let asked = own(&self.text);
+        let number = own(number);
         asked == number || (asked.len() >= 4 && number.starts_with(&asked))
     }
 

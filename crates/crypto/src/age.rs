@@ -73,7 +73,9 @@ pub enum AgeFault {
 ///
 /// `None` if a primitive refuses its input, which does not happen.
 pub fn encrypt<R: CryptoRng + ?Sized>(plaintext: &[u8], passphrase: &str, work: Work, rng: &mut R) -> Option<Vec<u8>> {
-    let (mut salt, mut file_key, mut nonce) = ([0; 16], Zeroizing::new([0; 16]), [0; 16]);
+    let mut salt = [0; 16];
+    let mut file_key = Zeroizing::new([0; 16]);
+    let mut nonce = [0; 16];
     rng.fill_bytes(&mut salt);
     rng.fill_bytes(file_key.as_mut_slice());
     rng.fill_bytes(&mut nonce);
@@ -333,7 +335,8 @@ mod tests {
         let long = sealed(&vec![7; 2 * PART]);
         let start = long.len() - 2 * (PART + TAG);
         let part = PART + TAG;
-        let (first, second) = (&long[start..start + part], &long[start + part..]);
+        let first = &long[start..start + part];
+        let second = &long[start + part..];
         let head = &long[..start];
         for (name, parts) in [
             ("stream_no_final_full", vec![first]),

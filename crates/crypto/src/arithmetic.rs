@@ -41,7 +41,8 @@ pub struct Branch<'b> {
 pub fn recompute(y: &PublicBase, branches: &[Branch<'_>]) -> Vec<Point> {
     let mut commitments = Vec::with_capacity(branches.len().saturating_mul(2));
     // value·G of the branch before: values rise by one within a claim, so the next is one addition away.
-    let (mut before, mut shift) = (0_u64, Point::identity());
+    let mut before = 0_u64;
+    let mut shift = Point::identity();
     for &Branch { ciphertext, value, proof } in branches {
         if value == 0 {
             shift = Point::identity();

@@ -37,7 +37,8 @@ mod tests {
 
     #[test]
     fn a_factor_of_another_key_is_refused() {
-        let (x, alpha) = (Scalar::from(5), Point::generator_times(&Scalar::from(8)));
+        let x = Scalar::from(5);
+        let alpha = Point::generator_times(&Scalar::from(8));
         let base = Point::generator_times(&x);
         let (factor, proof) = decrypt("phi", &x, &alpha, &Zeroizing::new(Scalar::from(77)));
         assert_eq!(factor, Point::generator_times(&Scalar::from(40)));

@@ -127,7 +127,8 @@ impl WeightedSum {
         };
         let total = self.windows.iter().rev().fold(None, |total, buckets| {
             // Σ d·B_d: running sums from the highest digit down count bucket d exactly d times.
-            let (mut running, mut sum) = (None, None);
+            let mut running = None;
+            let mut sum = None;
             for bucket in buckets.iter().rev() {
                 running = add(running, *bucket);
                 sum = add(sum, running);
@@ -161,7 +162,8 @@ mod tests {
                 Ciphertext { alpha: point(0), beta: point(1) }
             };
             let plain: Ciphertext = weights.iter().enumerate().map(|(i, w)| {
-                let (c, w) = (ciphertext(i), Scalar::from(*w));
+                let c = ciphertext(i);
+                let w = Scalar::from(*w);
                 Ciphertext { alpha: c.alpha.times(&w), beta: c.beta.times(&w) }
             }).sum();
             let mut sum = WeightedSum::default();

@@ -656,8 +656,11 @@ mod tests {
 
         #[test]
         fn tables_and_plain_multiplication_agree(a: [u8; 64], b: [u8; 64], c: [u8; 64]) {
-            let (a, b, c) = (scalar(a), scalar(b), scalar(c));
-            let (p, r) = (Point::generator_times(&a), Point::generator_times(&b));
+            let a = scalar(a);
+            let b = scalar(b);
+            let c = scalar(c);
+            let p = Point::generator_times(&a);
+            let r = Point::generator_times(&b);
             prop_assert_eq!(p.times(&c), p.times_public(&c));
             prop_assert_eq!(SecretBase::new(&p).times(&c), p.times(&c));
             prop_assert_eq!(PublicBase::new(p).times_plus(&b, &c, &r), p.times(&b) + r.times(&c));

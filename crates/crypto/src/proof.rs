@@ -77,7 +77,9 @@ pub fn prove(y: &SecretBase, prefix: &[u8], branches: &[Secret], true_branch: us
     let mut opened = Vec::with_capacity(branches.len());
     for (j, Secret { randomness, excess }) in branches.iter().enumerate() {
         let is_true = j.ct_eq(&true_branch);
-        let (c, response, nonce) = (nonces.challenge(j), nonces.response(j), nonces.commitment(j));
+        let c = nonces.challenge(j);
+        let response = nonces.response(j);
+        let nonce = nonces.commitment(j);
         let a = Zeroizing::new(Scalar::select(*response + *c * **randomness, *nonce, is_true));
         let d = Zeroizing::new(Scalar::select(*c * **excess, Scalar::ZERO, is_true));
         commitments.push(Point::generator_times(&a));

@@ -75,7 +75,8 @@ impl Statement<'_> {
         let flat: Vec<Point> = self.pairs.iter().flat_map(|(alpha, factor)| [*alpha, *factor]).collect();
         let texts: Vec<String> = Encoding::of_all(&flat).iter().map(Encoding::to_string).collect();
         let Self { phi, people, area, owner, .. } = self;
-        let (key, count) = (self.key.encode(), self.pairs.len());
+        let key = self.key.encode();
+        let count = self.pairs.len();
         let head = format!("yepiao/decrypt/v1|{phi}|{people}|{area}|{owner}|{key}|{count}|");
         let digest = Digest::of_parts(&[head.as_bytes(), texts.join(",").as_bytes()]);
         let weight = |i| Scalar::from_digest(Digest::of(format!("yepiao/decrypt-weight/v1|{digest}|{i}").as_bytes()));
@@ -102,7 +103,8 @@ mod tests {
         let x = Scalar::from(1234);
         let point = |n: u64| Point::generator_times(&Scalar::from(n));
         let pairs: Vec<_> = (5..9).map(|n| (point(n), point(n).times(&x))).collect();
-        let (people, area) = (Digest::of(b"people"), Digest::of(b"area"));
+        let people = Digest::of(b"people");
+        let area = Digest::of(b"area");
         let statement = Statement { phi: "phi", people, area, owner: 2, key: point(1234), pairs: &pairs };
         let proof = statement.prove(&x, &Zeroizing::new(Scalar::from(99)));
         assert!(statement.verify(&proof));

@@ -116,7 +116,8 @@ impl<W: Write> Pair<W> {
             let writer = Writer::create(out, time, setup)?;
             Ok(Side { writer, credentials, ballots, tally: Vec::new(), tally_event: None, shares: Shares::new() })
         };
-        let (people, area) = (side(people, files.people)?, side(area, files.area)?);
+        let people = side(people, files.people)?;
+        let area = side(area, files.area)?;
         let points = |side: &Side<W>| side.credentials.entries().iter().map(|entry| entry.point).collect::<Vec<_>>();
         if points(&people) != points(&area) {
             return Err(PairFault::Setup);

@@ -46,7 +46,8 @@ mod tests {
     fn a_proof_is_good_for_one_place_election_credential_and_nonce() {
         let x = Scalar::from(77);
         let point = Point::generator_times(&x);
-        let (credential, other) = (point.encode(), Point::generator().encode());
+        let credential = point.encode();
+        let other = Point::generator().encode();
         let proved = Possession { weborigin: "https://vote.example.cn", phi: "phi", credential: &credential, nonce: "00" };
         let proof = proved.prove(&x, &Zeroizing::new(Scalar::from(5)));
         assert!(proved.holds(&point, &proof));

@@ -91,7 +91,8 @@ impl Stamp {
     pub fn openssl_command(&self, file: &str) -> String {
         // A stranger may have named the file, and the command is pasted into a shell.
         let is_plain = !file.starts_with('-') && file.chars().all(|c| c.is_ascii_alphanumeric() || "._-/".contains(c));
-        let (file, seconds) = (if is_plain { file } else { "STAMP.tsr" }, self.time.div_euclid(1000));
+        let file = if is_plain { file } else { "STAMP.tsr" };
+        let seconds = self.time.div_euclid(1000);
         format!("openssl ts -verify -in {file} -digest {} -attime {seconds} -CAfile ROOT.pem", self.digest)
     }
 }

@@ -65,7 +65,9 @@ impl Strike {
         (cause, reason): (StrikeCause, Option<String>),
         authority: String,
     ) -> Self {
-        let (format, name, uuid) = (FORMAT.to_owned(), name.to_owned(), uuid.to_owned());
+        let format = FORMAT.to_owned();
+        let name = name.to_owned();
+        let uuid = uuid.to_owned();
         Self { authority, candidate, cause, format, item, name, reason, uuid }
     }
 

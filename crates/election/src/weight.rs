@@ -53,7 +53,8 @@ pub struct SquareMetres(pub u64);
 
 impl fmt::Display for SquareMetres {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (whole, hundredths) = (self.0.div_euclid(100), self.0.rem_euclid(100));
+        let whole = self.0.div_euclid(100);
+        let hundredths = self.0.rem_euclid(100);
         write!(f, "{whole}.{hundredths:02}")
     }
 }

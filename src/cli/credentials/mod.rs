@@ -94,7 +94,8 @@ fn hidden_folder(parent: &Path) -> std::io::Result<tempfile::TempDir> {
 /// Shows where the slips will lead, and whether that is what the notice says. A slip that leads to a stranger's site gives the vote
 /// away.
 fn announced(weborigin: &str, uuid: &str, matches: &ArgMatches, lang: Language) -> Result<bool, Unusable> {
-    let (weborigin, uuid) = (&printable(weborigin, 200), &printable(uuid, 200));
+    let weborigin = &printable(weborigin, 200);
+    let uuid = &printable(uuid, 200);
     let text = match lang {
         Language::Chinese => {
             format!("通知单上的网址：\n  {weborigin}\n表决编号：\n  {uuid}\n请与张贴的公告和它的公开页逐字核对。\n")
@@ -141,14 +142,16 @@ fn announced(weborigin: &str, uuid: &str, matches: &ArgMatches, lang: Language) 
 }
 
 fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    let (list, folder) = (required(matches, "voters")?, required(matches, "out")?);
+    let list = required(matches, "voters")?;
+    let folder = required(matches, "out")?;
     let bytes = as_utf8(vault::read_small(list, LONGEST, lang)?);
     let voters = Voters::parse(bytes.trim_ascii()).map_err(|fault| Unusable(format!("{}: {}", shown(list), fault.say(lang))))?;
     vault::not_there(folder, lang)?;
     if !announced(&voters.weborigin, &voters.uuid, matches, lang)? {
         return Ok(Exit::Invalid);
     }
-    let (private, points) = (folder.join(PRIVATE), folder.join(POINTS));
+    let private = folder.join(PRIVATE);
+    let points = folder.join(POINTS);
     let passphrase = passphrase::choose(matches, &private, lang)?;
     let made = PrivateList::make(&voters, &mut random(lang)?);
     let say = |text: String| Unusable(text);
@@ -170,7 +173,9 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let _ = hidden.keep();
     vault::sync_folder(folder).map_err(cannot)?;
 
-    let (count, private, points) = (made.len(), shown(&private), shown(&points));
+    let count = made.len();
+    let private = shown(&private);
+    let points = shown(&points);
     let text = match lang {
         Language::Chinese => format!(
             "做好了 {count} 个投票资格码，已读回核对。\n\
@@ -190,7 +195,8 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
 }
 
 fn slips(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    let (private, out) = (required(matches, "private")?, required(matches, "out")?);
+    let private = required(matches, "private")?;
+    let out = required(matches, "out")?;
     vault::not_there(out, lang)?;
     let passphrase = passphrase::ask(matches, private, lang)?;
     let (_vault, plaintext) = Vault::open(private, passphrase, lang)?;
@@ -199,7 +205,8 @@ fn slips(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
         return Ok(Exit::Invalid);
     }
     vault::write_private(out, list.slips().as_bytes(), lang)?;
-    let (count, out) = (list.len(), shown(out));
+    let count = list.len();
+    let out = shown(out);
     let text = match lang {
         Language::Chinese => format!("{out}：{count} 张通知单，没有加密。印完请立即删除，不要用微信或邮件发送。\n"),
         Language::English => {

@@ -26,7 +26,9 @@ pub(super) fn fill_page(stage: &Stage<'_>) -> Result<(), Unusable> {
 
 /// Returns the pass of the owner whose 我家 the demo shows. The pages name the same one (`src/web/src/demo/home.ts`).
 fn sign_in_owner(stage: &Stage<'_>) -> Result<String, Unusable> {
-    let (unit, name, phone) = (json!({ "building": "3", "stair": "2", "room": "102" }), "叶德怡", "19900003726");
+    let unit = json!({ "building": "3", "stair": "2", "room": "102" });
+    let name = "叶德怡";
+    let phone = "19900003726";
     let path = format!("{}/owner", stage.community.replace("v1/", "v1/public/"));
     let earlier = outbox::codes(stage.client, phone)?.len();
     let sent = stage.client.post(&format!("{path}/code"), &json!({ "unit": unit, "name": name }), None)?;
@@ -37,7 +39,8 @@ fn sign_in_owner(stage: &Stage<'_>) -> Result<String, Unusable> {
 
 /// With an empty `pass`, as any visitor.
 fn post_as_owner(stage: &Stage<'_>, community: &str, rest: &str, pass: &str, body: &Value) -> Result<Value, Unusable> {
-    let (path, body) = (format!("{}/{rest}", community.replace("v1/", "v1/public/")), body.to_string());
+    let path = format!("{}/{rest}", community.replace("v1/", "v1/public/"));
+    let body = body.to_string();
     let answer = stage.client.ask("POST", &path, &[("Yepiao-Secret", pass)], Some(("application/json", body.as_bytes())))?;
     Ok(stage.client.json(&answer)?)
 }
@@ -56,7 +59,8 @@ pub(super) fn found_neighbour(stage: &Stage<'_>, password: &str) -> Result<(), U
     for line in FILE.lines().filter(|line| line.starts_with("1,1,")) {
         let cells: Vec<&str> = line.split(',').collect();
         if let [building, stair, room, _, area, _, _, name, "居民身份证", id, _, "", ..] = cells.as_slice() {
-            let (name, phone) = (names.next().unwrap_or(*name), format!("19900010{room}"));
+            let name = names.next().unwrap_or(*name);
+            let phone = format!("19900010{room}");
             roll.push_str(&[*building, *stair, *room, *area, name, *id, &phone].join(","));
             roll.push('\n');
             owners.push((json!({ "unit": { "building": building, "stair": stair, "room": room }, "name": name }), phone));
@@ -96,7 +100,8 @@ fn post_all(stage: &Stage<'_>, chair: &Person<'_>, community: &str, signer: &str
 
 fn post_accounts(stage: &Stage<'_>, chair: &Person<'_>, community: &str, signer: &str) -> Result<(), Unusable> {
     let upload = chair.ask("POST", &format!("{community}/annexes"), "", Some(("application/octet-stream", ACCOUNTS)))?;
-    let (file, year) = (stage.client.json(&upload)?, today(stage)?.year().saturating_sub(1));
+    let file = stage.client.json(&upload)?;
+    let year = today(stage)?.year().saturating_sub(1);
     let entry = json!({
         "kind": "accounts", "title": format!("{year}年公共收益"), "signer": signer, "text": "账目由物业公司提供，单据可以到物业办公室查阅。",
         "period": { "from": format!("{year}-01-01"), "until": format!("{year}-12-31") },

@@ -128,7 +128,8 @@ pub(super) fn count(stage: &Stage<'_>, trustees: &mut [Trustee], rng: &mut ChaCh
 /// What was decided by the frozen rules, in the sentences of the result, each once.
 pub(super) fn sentences(stage: &Stage<'_>) -> Result<Vec<String>, Unusable> {
     let result: Value = serde_json::from_str(&stage.client.get(&stage.public("result"))?).unwrap_or_default();
-    let (language, name) = (stage.lang, stage.lang.pick("zh", "en"));
+    let language = stage.lang;
+    let name = stage.lang.pick("zh", "en");
     let other = [Some(BlankBallots::Participates), Some(BlankBallots::DoesNotParticipate), None];
     let other = other.map(|blank| reading_label(language, blank));
     let mut said: Vec<String> = Vec::new();

@@ -106,7 +106,8 @@ mod tests {
     fn where_the_holidays_are_not_known_it_is_another_day() {
         let rules = RuleSet::parse(RULES.text().as_bytes()).unwrap();
         let years = &rules.rules().calendar.value.years;
-        let (first, last) = (years.first().unwrap(), years.last().unwrap());
+        let first = years.first().unwrap();
+        let last = years.last().unwrap();
         let known = at(&format!("{last}-08-18T02:00:00Z"));
         for elsewhere in [format!("{last}-12-03"), format!("{first}-01-10"), "2090-05-05".into()] {
             assert_eq!(plan(at(&format!("{elsewhere}T00:00:00Z"))).unwrap().today, known, "{elsewhere}");

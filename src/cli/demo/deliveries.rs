@@ -22,7 +22,8 @@ const fn received(slip: &Slip) -> &'static str {
 
 /// Delivers all slips but those of `not_reached`, on the last days before `opening`.
 pub(super) fn deliver(stage: &Stage<'_>, slips: &[Slip], not_reached: &[&Slip], opening: i64) -> Result<(), Unusable> {
-    let (canvasser, [first, second]) = (stage.canvasser()?, stage.reviewers()?);
+    let canvasser = stage.canvasser()?;
+    let [first, second] = stage.reviewers()?;
     let (doors, _) = canvasser.get(&stage.path("doors"))?;
     for (round, days_before) in slips.chunks(slips.len().div_ceil(DAYS).max(1)).zip([3_i64, 2, 1]) {
         stage.until(opening.saturating_sub(days_before.saturating_mul(DAY_MS)))?;
@@ -40,7 +41,8 @@ pub(super) fn deliver(stage: &Stage<'_>, slips: &[Slip], not_reached: &[&Slip], 
             }
         }
     }
-    let (left, delivered) = (not_reached.len(), slips.len().saturating_sub(not_reached.len()));
+    let left = not_reached.len();
+    let delivered = slips.len().saturating_sub(not_reached.len());
     stage.tell(
         &format!("楼长和筹备组成员上门送达 {delivered} 张投票通知单，{left} 户没有人在家"),
         &format!("the canvasser and two members deliver {delivered} slips; nobody is home at {left} doors"),

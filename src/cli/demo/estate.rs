@@ -78,7 +78,8 @@ fn vote(
     mut ballots: voting::Ballots,
 ) -> Result<(), Unusable> {
     paper::print(stage)?;
-    let (mut evening, mut by_code) = (days.opening.saturating_add(TO_EVENING), 0_usize);
+    let mut evening = days.opening.saturating_add(TO_EVENING);
+    let mut by_code = 0_usize;
     for day in &turnout.days {
         stage.until(evening.min(days.today))?;
         by_code = by_code.saturating_add(voting::cast(stage, origin, election, &day.electronic, &mut ballots)?);

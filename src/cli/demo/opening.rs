@@ -22,7 +22,8 @@ pub(super) fn prepare(stage: &Stage<'_>, days: &Days, rng: &mut ChaCha20Rng) -> 
     stage.appoint("teller")?;
     stage.appoint("canvasser")?;
     let trustees = make_key(stage, rng)?;
-    let (count, needed) = (NAMES.len(), NEEDED);
+    let count = NAMES.len();
+    let needed = NEEDED;
     stage.tell(
         &format!("{count} 位计票受托人各用自己的程序共同做好钥匙，{needed} 位到场才能开票"),
         &format!("{count} trustees generate the election key together; {needed} of them are needed to decrypt the totals"),

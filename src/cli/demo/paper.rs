@@ -106,7 +106,8 @@ fn open_box(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), Unusable> {
 
 /// The areas of the poll's voters in 0.01 m², by their numbers.
 fn areas(stage: &Stage<'_>) -> Result<BTreeMap<u64, u64>, Unusable> {
-    let (chair, versions) = (stage.chair()?, format!("{}/roll/versions", stage.community));
+    let chair = stage.chair()?;
+    let versions = format!("{}/roll/versions", stage.community);
     let (poll, _) = stage.look()?;
     let all = chair.all(&versions)?;
     let published = all.iter().find(|version| version.get("digest") == poll.pointer("/roll/digest"));
@@ -117,7 +118,8 @@ fn areas(stage: &Stage<'_>) -> Result<BTreeMap<u64, u64>, Unusable> {
 /// What is written on the valid papers, whoever took them in. A paper reads the same each time, so that a count that was interrupted
 /// can go on.
 fn read_papers(stage: &Stage<'_>, teller: &Person<'_>) -> Result<Vec<Counted>, Unusable> {
-    let (election, areas) = (voting::election(stage)?, areas(stage)?);
+    let election = voting::election(stage)?;
+    let areas = areas(stage)?;
     let questions = &election.parameters().questions;
     let mandates = stage.chair()?.all(&stage.path("mandates"))?;
     let mut totals: Vec<Counted> = questions.iter().map(Counted::new).collect();

@@ -137,7 +137,8 @@ impl<'c> Person<'c> {
 
     /// The items of a list, from all its pages.
     pub(super) fn all(&self, path: &str) -> Result<Vec<Value>, Refused> {
-        let (mut items, mut query) = (Vec::new(), String::new());
+        let mut items = Vec::new();
+        let mut query = String::new();
         loop {
             let (page, _) = self.get(&format!("{path}?limit=200{query}"))?;
             items.extend_from_slice(list(&page, "items"));

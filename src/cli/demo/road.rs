@@ -64,7 +64,8 @@ pub(super) fn import_roll(stage: &Stage<'_>, chair: &Person<'_>, community: &str
 
 /// The roll from the file to a version in which everything was looked at; its id.
 fn take_roll(stage: &Stage<'_>) -> Result<String, Unusable> {
-    let (chair, rolls) = (stage.chair()?, format!("{}/roll", stage.community));
+    let chair = stage.chair()?;
+    let rolls = format!("{}/roll", stage.community);
     let id = import_roll(stage, chair, &stage.community, FILE)?;
     let (overlaps, _) = chair.get(&format!("{rolls}/versions/{id}/overlaps"))?;
     for overlap in list(&overlaps, "items") {
@@ -96,7 +97,8 @@ fn package() -> Value {
 
 /// Drafts a notice, fills in what only people know (the name of a part, and its gap's text), freezes it, and hangs it at all boards.
 pub(super) fn notice(stage: &Stage<'_>, kind: &str, gaps: &[(&str, &str)]) -> Result<(), Unusable> {
-    let (chair, notices) = (stage.chair()?, stage.path("notices"));
+    let chair = stage.chair()?;
+    let notices = stage.path("notices");
     let mut draft = chair.post(&notices, &json!({ "kind": kind }))?;
     let own = format!("{notices}/{}", text(&draft, "id"));
     let places = draft.get("places").cloned().unwrap_or_default();
@@ -142,7 +144,8 @@ fn nominations(stage: &Stage<'_>) -> Result<[usize; 2], Unusable> {
             "challenge": text(&sent, "challenge"), "code": code });
         let made = stage.client.post(&stage.public("nominations"), &body, None)?;
         if let Some(portrait) = portraits.next() {
-            let (path, secret) = (format!("api/v1/public/nominations/{}/photo", text(&made, "number")), text(&made, "secret"));
+            let path = format!("api/v1/public/nominations/{}/photo", text(&made, "number"));
+            let secret = text(&made, "secret");
             stage.client.ask("POST", &path, &[("Yepiao-Secret", &secret)], Some(("application/octet-stream", portrait)))?;
         }
         let own = stage.path(&format!("nominations/{}", text(&made, "id")));
@@ -177,7 +180,8 @@ fn candidates(stage: &Stage<'_>) -> Result<(), Unusable> {
 
 /// Who helps owners: it stands on notices, on the slips and on their page.
 fn helped(stage: &Stage<'_>) -> Result<(), Unusable> {
-    let (chair, place) = (stage.chair()?, "小区北门活动室");
+    let chair = stage.chair()?;
+    let place = "小区北门活动室";
     let (_, etag) = chair.get(&stage.path(""))?;
     let contact =
         json!({ "name": "筹备组值班", "phone": "0431-00000000", "place": place, "hours": "每天9点到17点", "boxes": [place] });
@@ -221,7 +225,8 @@ pub(super) fn announced(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusab
     stage.until(days.announcement)?;
     stage.step("announce", &json!({ "opens": rfc3339(days.opening), "closes": rfc3339(days.closing) }))?;
     notice(stage, "meeting", &[])?;
-    let (opens, closes) = (day(days.opening), day(days.closing));
+    let opens = day(days.opening);
+    let closes = day(days.closing);
     stage.tell(
         &format!("会议公告张贴在每栋楼：{opens} 至 {closes} 投票"),
         &format!("the meeting notice is posted in every building: voting from {opens} to {closes}"),

@@ -52,7 +52,9 @@ pub(super) fn all(client: &Client, origin: &str, folder: &Folder, state: &State,
 /// How to come to the result.
 fn onwards(folder: &Folder, lang: Language) -> String {
     let head = lang.pick("不用浏览器看结果：停下演示，再运行", "To get the result without a browser, stop the demo and run");
-    let (program, data, record) = (program(), shown(folder.path()), within(folder, "record.zip"));
+    let program = program();
+    let data = shown(folder.path());
+    let record = within(folder, "record.zip");
     format!("{head}\n  {program} demo --data {data} --until counted\n  {program} verify {record}\n\n")
 }
 
@@ -62,7 +64,9 @@ pub(super) fn counted(sentences: &[String], folder: &Folder, lang: Language) -> 
     for sentence in sentences {
         text.push_str(&hanging("  ", &printable(sentence, 1000)));
     }
-    let (program, data, record) = (program(), shown(folder.path()), within(folder, "record.zip"));
+    let program = program();
+    let data = shown(folder.path());
+    let record = within(folder, "record.zip");
     let _ = match lang {
         Language::Chinese => writeln!(
             text,
@@ -104,9 +108,12 @@ fn turnout(client: &Client, poll: &str, lang: Language) -> Result<String, Refuse
         let counted = seen.get("turnout").and_then(|turnout| turnout.get(who)?.get(what)?.as_u64());
         counted.unwrap_or(0)
     };
-    let (people, all) = (number("took_part", "people"), number("entitled", "people"));
-    let (took, whole) = (number("took_part", "area"), number("entitled", "area"));
-    let (by_people, by_area) = (share(people, all), share(took, whole));
+    let people = number("took_part", "people");
+    let all = number("entitled", "people");
+    let took = number("took_part", "area");
+    let whole = number("entitled", "area");
+    let by_people = share(people, all);
+    let by_area = share(took, whole);
     Ok(match lang {
         Language::Chinese => {
             format!("已参加表决：{people} / {all} 人（{by_people}），{} / {} 平方米（{by_area}）\n", area(took), area(whole))

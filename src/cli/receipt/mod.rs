@@ -133,10 +133,12 @@ struct Anchor {
 impl Anchor {
     /// `None` where opening and election are not of each other.
     fn of(opening: &[u8], election: &[u8]) -> Option<Self> {
-        let (opening, election) = (Opening::parse(opening).ok()?, Election::parse(election).ok()?);
+        let opening = Opening::parse(opening).ok()?;
+        let election = Election::parse(election).ok()?;
         let parameters = election.parameters();
         let bound = opening.authority().ok()? == *parameters.credential_authority.as_ref()? && opening.uuid == parameters.uuid;
-        let (receipts, log) = (opening.receipt_key().ok()?, opening.log_key().ok()?);
+        let receipts = opening.receipt_key().ok()?;
+        let log = opening.log_key().ok()?;
         bound.then(|| Self { receipts, log, phi: election.phi().to_owned() })
     }
 }
@@ -201,7 +203,8 @@ impl Given<'_> {
     /// Whether the promise was kept.
     fn kept(&self, found: &mut Found, checkpoint: &Checkpoint, proof: &[Digest]) {
         let Some(receipt) = &found.receipt else { return };
-        let (index, lang) = (receipt.leaf.index, self.lang);
+        let index = receipt.leaf.index;
+        let lang = self.lang;
         let outcome = receipt.verify_in(checkpoint, proof);
         let words = |(): &()| match lang {
             Language::Chinese => format!("第 {index} 条就是这张选票"),
@@ -252,7 +255,8 @@ impl Given<'_> {
 
     /// All of the record is checked, and the receipt in it.
     fn in_record(&self, record: &Path) -> Result<Found, Unusable> {
-        let (mut found, lang) = (Found::new(), self.lang);
+        let mut found = Found::new();
+        let lang = self.lang;
         if let Some(path) = self.proof {
             return Err(self.unusable(
                 &shown(path),
@@ -303,14 +307,12 @@ fn human(found: &Found, lang: Language) -> String {
     }
     let sentence = match (&found.receipt, lang) {
         (Some(receipt), Language::Chinese) if found.holds() => {
-            let (tracker, log) = (
-                tracker(receipt),
-                if found.looked {
-                    "，并且在公开记录里"
-                } else {
-                    "；公开记录没有查（要给 --checkpoint 和 --proof）"
-                },
-            );
+            let tracker = tracker(receipt);
+            let log = if found.looked {
+                "，并且在公开记录里"
+            } else {
+                "；公开记录没有查（要给 --checkpoint 和 --proof）"
+            };
             format!("这份回执是真的{log}。查票码 {tracker}。")
         }
         (Some(receipt), Language::English) if found.holds() => {

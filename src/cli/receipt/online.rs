@@ -31,7 +31,8 @@ impl Given<'_> {
         })?;
         let client = &Client::new(format!("{origin}/api/v1/public/polls/{poll}"), self.lang);
         let mut found = Found::new();
-        let (opening, election) = (client.get(&format!("opening/{OPENING}"))?, client.get(&format!("opening/{ELECTION}"))?);
+        let opening = client.get(&format!("opening/{OPENING}"))?;
+        let election = client.get(&format!("opening/{ELECTION}"))?;
         let anchor = self.anchor(self.lang.pick("服务", "the service"), opening.as_bytes(), election.as_bytes())?;
         self.promised(&mut found, &anchor)?;
         let Some(receipt) = found.receipt.clone() else { return Ok(found) };

@@ -70,7 +70,8 @@ fn path<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusable> {
 }
 
 fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    let (old, new) = (path(matches, "record")?, path(matches, "out")?);
+    let old = path(matches, "record")?;
+    let new = path(matches, "out")?;
     let unusable = |text: &str| Unusable(format!("{}: {text}", shown(old)));
     let (record, audited) = audited(old, lang)?;
     let what = audited.decryption.filter(|_| audited.report.stage < RecordStage::Counted);
@@ -97,7 +98,9 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let written = write(&record, &closing, &parts, out.file());
     written.map_err(|why| Unusable(format!("{}: {}", shown(new), printable(&why, 300))))?;
     out.finish()?;
-    let (signed, opened, name) = (closing.signatures.len(), parts.len(), shown(new));
+    let signed = closing.signatures.len();
+    let opened = parts.len();
+    let name = shown(new);
     let text = match lang {
         Language::Chinese => format!("{name}：{signed} 人签名，新收 {opened} 份开票数据\n"),
         Language::English => format!("{name}: {signed} signatures, {opened} new parts of the opening\n"),

@@ -169,7 +169,8 @@ impl Page<'_> {
 
     fn skipped(&self) -> String {
         let Some(first) = self.preview.skipped.first() else { return String::new() };
-        let (count, first) = (self.preview.skipped.len(), self.place(*first));
+        let count = self.preview.skipped.len();
+        let first = self.place(*first);
         let what = match self.lang {
             Language::Chinese => format!("小计、表头、说明等 {count} 行没有当作房屋（最先是{first}）"),
             Language::English => format!("{count} lines are no units: sums, headings, notes (the first is {first})"),
@@ -190,7 +191,8 @@ impl Page<'_> {
             let what = repaired(code, self.lang);
             text.push_str(&hanging("  ", &format!("{what}：{}", corrections.len())));
             for correction in corrections.iter().take(EXAMPLES) {
-                let (from, to) = (printable(&correction.from, TEXT), printable(&correction.to, TEXT));
+                let from = printable(&correction.from, TEXT);
+                let to = printable(&correction.to, TEXT);
                 text.push_str(&hanging(
                     "    ",
                     &format!("{}{}“{from}” → “{to}”", self.place(correction.at), self.lang.pick("：", ": ")),
@@ -271,7 +273,8 @@ impl Page<'_> {
 
     fn last_sentence(&self) -> String {
         let rows: std::collections::BTreeSet<RowPosition> = self.preview.waiting.iter().map(|wait| wait.at).collect();
-        let (waiting, corrected) = (rows.len(), self.preview.corrected.len());
+        let waiting = rows.len();
+        let corrected = self.preview.corrected.len();
         let checks = self.preview.notes().iter().any(|note| note.check);
         let sentence = match (waiting, self.lang) {
             (0, Language::Chinese) if checks => format!("读到的行都可以用，但请先核对上面标“!”的；更正了 {corrected} 处。"),

@@ -141,7 +141,8 @@ fn format_templates(matches: &ArgMatches, provider: Provider, lang: Language) ->
             "# This provider takes no templates. Choose one of those that Alibaba gives, such as --sms-template-ids code=100001\n",
         ));
     }
-    let (sms, public_url) = (options::sms(matches), options::public_url(matches));
+    let sms = options::sms(matches);
+    let public_url = options::public_url(matches);
     let sets = match options::sms_templates(matches) {
         set if set.includes_third() => vec![set],
         _ => vec![TemplateSet::Fourth, TemplateSet::Second, TemplateSet::First],
@@ -220,7 +221,8 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
             service.resume_without_checkpoint(poll, accept_loss).map(|verdict| (poll.clone(), verdict)),
         ));
     }
-    let (mut messages, mut errors) = (Vec::new(), Vec::new());
+    let mut messages = Vec::new();
+    let mut errors = Vec::new();
     for (what, answer) in answers {
         match answer {
             Ok((poll, Some(RestoreVerdict::Lost { entry_count: entries, last_entry_at: since, accepted: true }))) => {

@@ -109,7 +109,9 @@ pub(super) fn copy_sqlite(
 
 /// Computes the SHA-256 of a file in pieces, because a backup can be larger than the memory of a small server.
 fn hash_file(path: &Path) -> io::Result<String> {
-    let (mut file, mut hash, mut piece) = (std::fs::File::open(path)?, Context::new(&SHA256), Vec::new());
+    let mut file = std::fs::File::open(path)?;
+    let mut hash = Context::new(&SHA256);
+    let mut piece = Vec::new();
     while (&mut file).take(1 << 20).read_to_end(&mut piece)? > 0 {
         hash.update(&piece);
         piece.clear();

@@ -53,7 +53,8 @@ pub(super) fn with_limits(command: Command, lang: Language) -> Command {
 
 /// The limits that the options set.
 pub(super) fn read_limits(matches: &ArgMatches) -> Limits {
-    let (read, default) = (|name: &str| matches.get_one::<i64>(name).copied(), Limits::DEFAULT);
+    let read = |name: &str| matches.get_one::<i64>(name).copied();
+    let default = Limits::DEFAULT;
     Limits {
         sms_per_day: read("sms-per-day").unwrap_or(default.sms_per_day),
         sms_per_estate: read("sms-per-estate").unwrap_or(default.sms_per_estate),

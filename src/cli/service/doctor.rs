@@ -31,7 +31,8 @@ struct LoadedSecrets {
 fn load_secrets(matches: &ArgMatches, lang: Language) -> Result<LoadedSecrets, String> {
     let text = options::read_secrets(matches, lang).map_err(|Unusable(message)| message)?;
     let secrets = Secrets::read(&text).map_err(|fault| fault.to_string())?;
-    let (is_test, vault) = (secrets.is_test, Vault::new(&secrets).map_err(|fault| fault.to_string())?);
+    let is_test = secrets.is_test;
+    let vault = Vault::new(&secrets).map_err(|fault| fault.to_string())?;
     let keys = Keys::Text(text);
     // Check the webhook settings first, so that their error messages stay the same as in earlier releases.
     let sender = (options::sms(matches).check(&keys, options::public_url(matches)).map_err(|fault| fault.to_string()))
@@ -52,7 +53,8 @@ fn format_line(finding: &Finding, lang: Language) -> String {
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let holidays = options::read_holidays(matches, lang);
-    let (https_ca_file, backup_folder) = (options::https_ca_file(matches), options::backup_folder(matches));
+    let https_ca_file = options::https_ca_file(matches);
+    let backup_folder = options::backup_folder(matches);
     let secrets_result = load_secrets(matches, lang);
     let setup = Setup {
         now: options::now(matches),

@@ -46,7 +46,8 @@ fn describe_outcome(outcome: &MoveOutcome, lang: Language) -> String {
     let MoveOutcome::Moved { tables, log_count } = outcome else {
         return lang.pick("上次已经搬完，这次没有改动。", "The move was finished before; nothing was changed.").into();
     };
-    let (table_count, row_count) = (tables.len(), tables.iter().map(|table| table.row_count).fold(0, u64::saturating_add));
+    let table_count = tables.len();
+    let row_count = tables.iter().map(|table| table.row_count).fold(0, u64::saturating_add);
     match lang {
         Language::Chinese => format!("搬完了：{table_count} 张表、{row_count} 行，两边完全相同；{log_count} 份记录都核对过。"),
         Language::English => {

@@ -273,7 +273,9 @@ fn describe_holiday_fault(text: &str, fault: &RulesFault, lang: Language) -> Str
             format!("line {number} has the Chinese sign {sign}; write the plain one, and quotes as \": {line}")
         }
         (None, Language::Chinese) => {
-            format!("第 {number} 行或这一段写法不对，请照 docs/operate/configuration.md#holidays 的例子核对名称、引号、逗号和日期：{line}")
+            format!(
+                "第 {number} 行或这一段写法不对，请照 docs/operate/configuration.md#holidays 的例子核对名称、引号、逗号和日期：{line}"
+            )
         }
         (None, Language::English) => {
             let cause = fault.reason.lines().last().unwrap_or_default();

@@ -22,7 +22,10 @@ const POINT: NotAPoint = NotAPoint::NotOnCurve;
 
 fn archive() -> Vec<ArchiveFault> {
     use ArchiveFault::*;
-    let (offset, height, name, digest) = (512, 3, || "x.data.json".to_owned(), Digest([7; 32]));
+    let offset = 512;
+    let height = 3;
+    let name = || "x.data.json".to_owned();
+    let digest = Digest([7; 32]);
     vec![
         Read { offset, reason: "bad".into() },
         NotAnArchive,
@@ -151,7 +154,8 @@ fn every_fault_is_said_in_chinese() {
     faults.extend([setup(), ballots(), count()].concat());
     let mut seen = BTreeSet::new();
     for fault in &faults {
-        let (zh, en) = (fault.say(Language::Chinese), fault.say(Language::English));
+        let zh = fault.say(Language::Chinese);
+        let en = fault.say(Language::English);
         println!("{zh}\n{en}\n");
         assert!(is_chinese(&zh), "{zh}");
         assert!(!is_chinese(&en) && !en.is_empty(), "{en}");

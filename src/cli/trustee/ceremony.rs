@@ -70,7 +70,8 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    let (private, folder) = (required(matches, "key")?, required(matches, "folder")?);
+    let private = required(matches, "key")?;
+    let folder = required(matches, "folder")?;
     let begins = matches.get_one::<u32>("member");
     if begins.is_none() && !private.exists() {
         let text = lang.pick(
@@ -170,7 +171,9 @@ fn blamed(folder: &Path, fault: &SeatFault, lang: Language) -> Unusable {
 
 /// What the member reads.
 fn told(progress: &Progress, index: usize, shape: Shape, folder: &Path, lang: Language) -> String {
-    let (members, threshold, place) = (shape.members(), shape.threshold(), shown(folder));
+    let members = shape.members();
+    let threshold = shape.threshold();
+    let place = shown(folder);
     let mut text = match lang {
         Language::Chinese => format!("您是第 {index} 号成员，共 {members} 人，开票要 {threshold} 人。\n"),
         Language::English => format!("You are member {index} of {members}; {threshold} are needed to open the votes.\n"),

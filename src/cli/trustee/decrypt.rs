@@ -38,7 +38,8 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    let (private, out) = (required(matches, "key")?, required(matches, "out")?);
+    let private = required(matches, "key")?;
+    let out = required(matches, "out")?;
     vault::not_there(out, lang)?;
     with_checked_record(matches, lang, |what| decrypt(what, private, out, matches, lang))
 }

@@ -23,7 +23,8 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
-    let (private, public) = (required(matches, "key")?, required(matches, "out")?);
+    let private = required(matches, "key")?;
+    let public = required(matches, "out")?;
     vault::not_there(private, lang)?;
     vault::not_there(public, lang)?;
     let name = matches.get_one::<String>("name").map_or("", String::as_str);
@@ -40,7 +41,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     vault.finish()?;
     file.finish()?;
 
-    let (private, public) = (shown(private), shown(public));
+    let private = shown(private);
+    let public = shown(public);
     let text = match lang {
         Language::Chinese => format!(
             "钥匙做好了，已读回核对。\n\

@@ -205,8 +205,10 @@ impl Material {
         let parameters = what.election.parameters();
         let log = report.log;
         let name = printable(&parameters.name, 200);
-        let (uuid, digest) = (&parameters.uuid, what.statement.digest());
-        let (statement, code) = (&what.statement, digest.spoken());
+        let uuid = &parameters.uuid;
+        let digest = what.statement.digest();
+        let statement = &what.statement;
+        let code = digest.spoken();
         let mut text = match lang {
             Language::Chinese => format!("核对通过：{name}（{uuid}）\n"),
             Language::English => format!("The record is valid: {name} ({uuid})\n"),

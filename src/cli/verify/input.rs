@@ -154,7 +154,8 @@ impl Input {
 
     /// The digest of the whole file.
     pub(super) fn digest(mut self) -> Result<Digest, Obstacle> {
-        let (mut reader, mut hasher) = (self.read()?, Hasher::default());
+        let mut reader = self.read()?;
+        let mut hasher = Hasher::default();
         loop {
             let bytes = reader.fill_buf().map_err(|error| Obstacle::System(0, error))?;
             let count = bytes.len();

@@ -56,7 +56,8 @@ impl Drop for Line {
 
 fn text(lang: Language, length: u64, Progress { bytes, ballots }: Progress) -> String {
     let percent = u128::from(bytes).saturating_mul(100).checked_div(u128::from(length)).unwrap_or(100).min(100);
-    let (read, all) = (bytes >> 20, length >> 20);
+    let read = bytes >> 20;
+    let all = length >> 20;
     match lang {
         Language::Chinese => format!("正在检查：{percent}%（{read} / {all} MB），选票 {ballots} 张"),
         Language::English => format!("checking: {percent}% ({read} of {all} MB), {ballots} ballots"),

@@ -142,15 +142,18 @@ impl Sheet {
     }
 
     pub(super) fn to_text(&self) -> String {
-        let (lang, [checked, unproved, codes]) = (self.lang, self.headings());
-        let (heading, colon) = (|text: &str| format!("\n{}\n", paint(HEADING, text)), lang.pick("：", ": "));
+        let lang = self.lang;
+        let [checked, unproved, codes] = self.headings();
+        let heading = |text: &str| format!("\n{}\n", paint(HEADING, text));
+        let colon = lang.pick("：", ": ");
         let mut lines = vec![hanging("", &self.subject), heading(checked)];
         lines.extend(self.findings.iter().map(|finding| finding.to_line(lang)));
         if !self.rows.is_empty() {
             lines.push(heading(self.rows_heading));
         }
         for Row { label, weight, conclusion } in &self.rows {
-            let (people, area) = (weight.people, SquareMetres(weight.area));
+            let people = weight.people;
+            let area = SquareMetres(weight.area);
             let figures = lang.select([format!("{people} 人，{area} ㎡"), format!("{people} people, {area} m²")]);
             lines.push(hanging("  ", format!("{label}{colon}{figures}  {conclusion}").trim_end()));
         }
@@ -190,11 +193,14 @@ impl Sheet {
         let lang = self.lang;
         let mut html = Vec::new();
         if !self.rows.is_empty() {
-            let (people, area) = (lang.pick("人数", "People"), lang.pick("面积（㎡）", "Area (m²)"));
+            let people = lang.pick("人数", "People");
+            let area = lang.pick("面积（㎡）", "Area (m²)");
             html.push(format!("<h2>{}</h2><table class=\"totals\">", self.rows_heading));
             html.push(format!("<tr><th></th><th>{people}</th><th>{area}</th><th></th></tr>"));
             for Row { label, weight, conclusion } in self.rows.iter().take(MAX_ROWS) {
-                let (label, people, area) = (escape(label), weight.people, SquareMetres(weight.area));
+                let label = escape(label);
+                let people = weight.people;
+                let area = SquareMetres(weight.area);
                 html.push(format!("<tr><td>{label}</td><td>{people}</td><td>{area}</td><td>{conclusion}</td></tr>"));
             }
             html.push("</table>".to_owned());
@@ -210,7 +216,8 @@ impl Sheet {
     }
 
     fn to_html(&self, now: i64) -> String {
-        let (lang, [checked, unproved, codes_heading]) = (self.lang, self.headings());
+        let lang = self.lang;
+        let [checked, unproved, codes_heading] = self.headings();
         let status = match self.verdict {
             Verdict::Valid => Status::Passed,
             Verdict::Incomplete => Status::Impossible,
@@ -225,7 +232,9 @@ impl Sheet {
         }));
         let commands: Vec<String> =
             self.commands.iter().map(|command| format!("<p><code>{}</code></p>", escape(command))).collect();
-        let (title, time, program) = (lang.pick("核验报告", "Verification report"), format_time(now, lang), version::label());
+        let title = lang.pick("核验报告", "Verification report");
+        let time = format_time(now, lang);
+        let program = version::label();
         let command = format!("<code>yepiao verify {}</code>", self.file_name);
         let [time, again, signature, date, imprint, disclaimer] = lang.select([
             [
@@ -245,9 +254,16 @@ impl Sheet {
                 "No notarial act or expert opinion; hand it in with the file".to_owned(),
             ],
         ]);
-        let (tag, style, size) = (lang.pick("zh-CN", "en"), include_str!("sheet.css"), self.choose_type_size());
-        let (subject, headline, caveat) = (escape(&self.subject), escape(&self.headline), escape(&self.caveat));
-        let (colour, mark, figures, commands) = (choose_colour(status), sign(status), self.write_figures(), commands.concat());
+        let tag = lang.pick("zh-CN", "en");
+        let style = include_str!("sheet.css");
+        let size = self.choose_type_size();
+        let subject = escape(&self.subject);
+        let headline = escape(&self.headline);
+        let caveat = escape(&self.caveat);
+        let colour = choose_colour(status);
+        let mark = sign(status);
+        let figures = self.write_figures();
+        let commands = commands.concat();
         format!(
             "<!doctype html>\n<html lang=\"{tag}\"><meta charset=\"utf-8\"><title>{title}</title>\n\
              <style>{style}body {{ font-size: {size}pt; }}</style>\n\

@@ -31,7 +31,8 @@ fn choice(question: &Question, lang: Language) -> Result<Selection, Unusable> {
         complain(&format!("  {number}. {}", printable(answer, 200)));
     }
     let blank = if question.allows_blank() { lang.pick("，空白票请输入 0", ", or 0 for a blank vote") } else { "" };
-    let (min, max) = (question.min, question.max);
+    let min = question.min;
+    let max = question.max;
     let what = if min == max { format!("{max}") } else { format!("{min}-{max}") };
     complain(&match lang {
         Language::Chinese => format!("请输入 {what} 个编号，用空格隔开{blank}："),

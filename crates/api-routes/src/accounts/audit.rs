@@ -27,7 +27,8 @@ struct AuditEntry {
     #[serde(skip_serializing_if = "Option::is_none")]
     account: Option<String>,
     /// The account's name. Present only if the request has `names=true`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     name: Option<String>,
     /// The name of the action. Names that begin with `looked.` record access to personal data.
     action: String,
@@ -37,13 +38,16 @@ struct AuditEntry {
     object: String,
     /// The affected flat, such as `3-2-501`. Present only if the entry records that somebody viewed owners, claims or
     /// nominations or changed a flat's phone number, and only if the caller may see that data.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     room: Option<String>,
     /// The parts of `room`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     address: Option<Address>,
     /// The nominee's masked name. Present only if the caller may see nominations and the nomination's form is not yet erased.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     nominee: Option<String>,
     /// Details without personal data.
     #[schema(value_type = Object)]

@@ -79,16 +79,20 @@ pub(crate) struct Community {
     #[schema(format = DateTime)]
     created_at: String,
     /// The day on which the preparatory group was formed.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date, nullable = false)]
     group_formed_on: Option<String>,
     /// For a rehearsal: the id of the real community. Missing otherwise.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     rehearsal_of: Option<String>,
     /// When the rehearsal will be deleted.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = DateTime, nullable = false)]
     wipe_at: Option<String>,
     /// The id of its street office.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     office: Option<String>,
 }
 
@@ -140,7 +144,8 @@ pub(crate) fn routes(router: &mut Router) {
 fn list_communities(call: Call, query: QueryParams<CommunitiesQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let search = CommunitySearch { words: query.q.as_deref(), office: query.office.as_deref(), community: None };
         let rows = communities::page(ctx, caller, &search, &after, limit)?;
         reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], Community::from))

@@ -67,22 +67,28 @@ struct LinkDetails {
     /// The state of the link. The link can be used only if this is `good`.
     state: LinkState,
     /// The role that the link grants. Missing if the link resets a password.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     role: Option<Grant>,
     /// The community in which the link grants the role.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     community_name: Option<String>,
     /// The street office or district whose staff the link's holder joins.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     office_name: Option<String>,
     /// The login of the account whose password the link resets.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     login: Option<String>,
     /// The link's creator, who can issue a new one. Missing if the operator created the link on the server.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     made_by: Option<String>,
     /// The invited person's name, if the link's creator entered one. Clients should suggest it for the new account.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     name: Option<String>,
     #[schema(format = DateTime)]
     expires_at: String,
@@ -109,7 +115,9 @@ async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
     let AcceptBody { secret, login, name, phone, password } = body.read().map_err(|failure| call.problem(failure))?;
     let password = std::sync::Arc::new(Password::new(password));
     let new_user = NewUser { login, name, phone };
-    let (secret_copy, password_copy, user_copy) = (secret.clone(), password.clone(), new_user.clone());
+    let secret_copy = secret.clone();
+    let password_copy = password.clone();
+    let user_copy = new_user.clone();
     call.query_anonymous_value(move |ctx| Ok(join::validate_request(ctx, &secret_copy, Some(&user_copy), &password_copy)?))
         .await?;
     let password_hash = call.hash_password(password).await?;
@@ -129,7 +137,8 @@ async fn reset_password(call: Call, body: Body<ResetBody>) -> Answer {
     call.check_attempt_limit()?;
     let ResetBody { secret, password } = body.read().map_err(|failure| call.problem(failure))?;
     let password = std::sync::Arc::new(Password::new(password));
-    let (secret_copy, password_copy) = (secret.clone(), password.clone());
+    let secret_copy = secret.clone();
+    let password_copy = password.clone();
     call.query_anonymous_value(move |ctx| Ok(join::validate_request(ctx, &secret_copy, None, &password_copy)?)).await?;
     let password_hash = call.hash_password(password).await?;
     call.write_anonymous_value(move |ctx| Ok(join::reset_password(ctx, &secret, &password_hash)?)).await?;

@@ -132,7 +132,8 @@ fn show_profile(call: Call) -> PendingAnswer {
 fn update_profile(call: Call, body: Body<Profile>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in_or_refuse(body.raw_bytes(), move |ctx, caller| {
-        let (version, Profile { name, phone, code, new_phone_code }) = (version?, body.read()?);
+        let version = version?;
+        let Profile { name, phone, code, new_phone_code } = body.read()?;
         let codes = me::PhoneCodes { old: code, new: new_phone_code };
         match me::update_profile(ctx, caller, version, &me::Profile { name, phone }, &codes)? {
             Ok(()) => profile_reply(me::get_profile(ctx, caller)?).map(Ok),
@@ -152,7 +153,8 @@ async fn change_password(call: Call, body: Body<NewPassword>) -> Answer {
     let NewPassword { old, password } = body.read().map_err(|failure| call.problem(failure))?;
     let new_password = Password::new(password);
     new_password.validate(&account.login).map_err(|refusal| call.problem(refusal.into()))?;
-    let (login, origin) = (account.login.clone(), read_origin(&call));
+    let login = account.login.clone();
+    let origin = read_origin(&call);
     let attempt = call.write_anonymous_value(move |ctx| Ok(sign_in::begin(ctx, &login, origin.clone())?)).await?;
     let is_valid = call.check_password(Password::new(old), attempt.password_hash.clone()).await?;
     let new_hash = if is_valid { call.hash_password(new_password.into()).await? } else { String::new() };

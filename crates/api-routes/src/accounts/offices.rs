@@ -113,7 +113,8 @@ fn office_reply(status: u16, office: &Office) -> Result<Reply> {
     responses((status = 200, description = "A page, oldest first", body = inline(Page<OfficeView>))))]
 fn list_offices(call: Call, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let rows = offices::page(ctx, caller, &after, limit)?;
         reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], |row| OfficeView::from(&row)))
     })
@@ -157,7 +158,8 @@ fn update_office(call: Call, path: PathParams<OfficePath>, body: Body<OfficeUpda
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         access::require_operator(caller)?;
         let access = access::authorize_office(ctx, caller, &path.office)?;
-        let (version, OfficeUpdate { name, district, address }) = (version?, body.read()?);
+        let version = version?;
+        let OfficeUpdate { name, district, address } = body.read()?;
         let office = offices::update(ctx, &access, version, OfficeInput { name, district, address })?;
         office_reply(200, &office)
     })
@@ -170,7 +172,8 @@ fn update_office(call: Call, path: PathParams<OfficePath>, body: Body<OfficeUpda
 fn list_office_staff(call: Call, path: PathParams<OfficePath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let rows = offices::staff_page(ctx, &access, &after, limit)?;
         let to_view = |OfficeAccount { id, login, name }| OfficeStaffMember { account: id, login, name };
         reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], to_view))
@@ -196,7 +199,8 @@ fn remove_office_staff(call: Call, path: PathParams<OfficeAccountPath>) -> Pendi
 #[utoipa::path(post, path = "/api/v1/offices/{office}/staff/{account}/reset",
     tag = "offices", params(OfficeAccountPath), responses((status = 201, description = "The link", body = Link)))]
 async fn create_office_reset_link(call: Call, path: PathParams<OfficeAccountPath>) -> Answer {
-    let (service, account) = (call.shared_service(), path.account.clone());
+    let service = call.shared_service();
+    let account = path.account.clone();
     let link = call.write_signed_in_reply(NO_BODY, move |ctx, caller| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
         reply::json(201, &Link::new(&service, invite::create_office_reset(ctx, &access, &path.account)?))
@@ -228,7 +232,8 @@ fn create_office_invitation(call: Call, path: PathParams<OfficePath>, body: Body
 fn list_office_invitations(call: Call, path: PathParams<OfficePath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize_office(ctx, caller, &path.office)?;
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let rows = invite::office_page(ctx, &access, &after, limit)?;
         reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], |row| Invitation::new(row, ctx.now)))
     })

@@ -41,7 +41,8 @@ struct SecondFactorState {
     /// Whether staff need a code on a browser that is new to their account.
     is_on: bool,
     /// Why no code can be sent with the service's settings, and what to do. Missing if one can.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     obstacle: Option<BilingualText>,
     /// How many accounts have no phone. While it is on, each names one at its next sign-in.
     accounts_without_phone: i64,
@@ -69,7 +70,8 @@ pub(crate) fn routes(router: &mut Router) {
     tag = "me", responses((status = 200, description = "The state", body = AccountSecurity)))]
 fn show_security(call: Call) -> PendingAnswer {
     call.query_signed_in(|ctx, caller| {
-        let (needs_code, other_sessions) = (second_factor::is_on(ctx)?, session::count_others(ctx, caller)?);
+        let needs_code = second_factor::is_on(ctx)?;
+        let other_sessions = session::count_others(ctx, caller)?;
         reply::json(200, &AccountSecurity { needs_code, other_sessions })
     })
 }

@@ -90,7 +90,9 @@ async fn create_session(call: Call, body: Body<SignIn>) -> Answer {
     let SignIn { login, password, code, phone, remember } = body.read().map_err(|failure| call.problem(failure))?;
     let refuse = |refusal: Refusal| call.problem(refusal.into());
     if program_tokens::has_prefix(&password) {
-        let (login, token, origin) = (login.clone(), password.clone(), read_origin(&call));
+        let login = login.clone();
+        let token = password.clone();
+        let origin = read_origin(&call);
         let opened =
             call.write_anonymous_value(move |ctx| Ok(program_tokens::open_session(ctx, &login, &token, &origin)?)).await?;
         if let Some(tokens) = opened {
@@ -143,7 +145,8 @@ async fn refresh_session(call: Call) -> Answer {
     }
     call.check_attempt_limit()?;
     let Some(secret) = call.cookie(COOKIE_NAME) else { return Err(call.problem(Refusal::SessionEnded.into())) };
-    let (secret, key) = (Zeroizing::new(secret), call.header("yepiao-attempt").filter(|key| !key.is_empty()).map(str::to_owned));
+    let secret = Zeroizing::new(secret);
+    let key = call.header("yepiao-attempt").filter(|key| !key.is_empty()).map(str::to_owned);
     let tokens = call.write_anonymous_value(move |ctx| Ok(session::refresh(ctx, &secret, key.as_deref())?)).await?;
     session_response(&call, tokens.map_err(|refusal| call.problem(refusal.into()))?)
 }

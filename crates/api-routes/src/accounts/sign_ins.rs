@@ -20,13 +20,16 @@ struct SignInEntry {
     /// What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds may be added later.
     event: SignInEvent,
     /// Missing if no account has the login that was typed.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     login: Option<String>,
     /// The network address.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     address: Option<String>,
     /// The beginning of the client's `User-Agent`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     client: Option<String>,
     /// Whether it opened the caller's session.
     current: bool,
@@ -53,7 +56,8 @@ fn page_reply(entries: Vec<LoggedSignIn>, limit: i64) -> Result<Reply> {
     tag = "me", params(PageQuery), responses((status = 200, description = "A page, newest first", body = inline(Page<SignInEntry>))))]
 fn list_own_sign_ins(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let ([before], limit) = (query.after_key()?, query.fetch_limit()?);
+        let [before] = query.after_key()?;
+        let limit = query.fetch_limit()?;
         page_reply(sign_in_log::own_page(ctx, caller, &before, limit)?, limit)
     })
 }
@@ -78,8 +82,10 @@ fn end_other_sessions(call: Call) -> PendingAnswer {
 fn list_sign_ins(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         access::require_operator(caller)?;
-        let (login, page) = (fields::query("q", query.q.as_deref())?, query.page());
-        let ([before], limit) = (page.after_key()?, page.fetch_limit()?);
+        let login = fields::query("q", query.q.as_deref())?;
+        let page = query.page();
+        let [before] = page.after_key()?;
+        let limit = page.fetch_limit()?;
         page_reply(sign_in_log::page(ctx, caller, login.as_deref(), &before, limit)?, limit)
     })
 }

@@ -151,7 +151,8 @@ fn role_view(row: &Membership) -> Result<RoleView, Error> {
 fn list_staff(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeStaff)?;
-        let (limit, [account, role]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [account, role] = page.after_key()?;
         let records = staff::page(ctx, &access, (&account, &role), limit)?;
         let to_item = |row: StaffRow| StaffMember {
             account: row.membership.account_id,
@@ -179,7 +180,8 @@ fn assign_buildings(call: Call, path: PathParams<RolePath>, body: Body<Assignmen
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
         let row = staff::find_membership(ctx, &access, &path.account, path.role()?)?;
-        let (key, version) = ((row.account_id.as_str(), row.role), version?);
+        let key = (row.account_id.as_str(), row.role);
+        let version = version?;
         let row = staff::assign_buildings(ctx, &access, key, version, &body.read()?.buildings)?;
         Ok(reply::with_version(reply::json(200, &role_view(&row)?)?, row.version))
     })
@@ -221,7 +223,8 @@ fn show_phone(call: Call, path: PathParams<AccountPath>, body: Body<Purpose>) ->
 #[utoipa::path(post, path = "/api/v1/communities/{community}/staff/{account}/reset",
     tag = "staff", operation_id = "reset", params(AccountPath), responses((status = 201, description = "The link", body = Link)))]
 async fn create_reset_link(call: Call, path: PathParams<AccountPath>) -> Answer {
-    let (service, account) = (call.shared_service(), path.account.clone());
+    let service = call.shared_service();
+    let account = path.account.clone();
     let link = call.write_signed_in_reply(NO_BODY, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
         reply::json(201, &Link::new(&service, invite::create_reset(ctx, &access, &path.account)?))
@@ -257,7 +260,8 @@ fn create_invitation(call: Call, path: PathParams<CommunityPath>, body: Body<New
 fn list_invitations(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Invite)?;
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let records = invite::page(ctx, &access, &after, limit)?;
         reply::json(200, &Page::new(records, limit, |row| [row.id.clone()], |row| Invitation::new(row, ctx.now)))
     })

@@ -56,13 +56,15 @@ struct ProgramToken {
     #[schema(format = DateTime)]
     created_at: String,
     /// When a program last signed in with it. Missing if none has.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     used_at: Option<String>,
 }
 
 impl From<ListedToken> for ProgramToken {
     fn from(ListedToken { token, login }: ListedToken) -> Self {
-        let (created_at, used_at) = (to_rfc3339(token.created_at), token.used_at.map(to_rfc3339));
+        let created_at = to_rfc3339(token.created_at);
+        let used_at = token.used_at.map(to_rfc3339);
         Self { id: token.id, name: token.name, login, created_at, used_at }
     }
 }
@@ -108,7 +110,8 @@ async fn create_token(call: Call, body: Body<NewProgramToken>) -> Answer {
     tag = "me", params(PageQuery), responses((status = 200, description = "A page, oldest first", body = inline(Page<ProgramToken>))))]
 fn list_own_tokens(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let ([after], limit) = (query.after_key()?, query.fetch_limit()?);
+        let [after] = query.after_key()?;
+        let limit = query.fetch_limit()?;
         page_reply(program_tokens::own_page(ctx, caller, &after, limit)?, limit)
     })
 }
@@ -121,7 +124,8 @@ fn list_own_tokens(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer {
     responses((status = 200, description = "A page, oldest first", body = inline(Page<ProgramToken>))))]
 fn list_tokens(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let ([after], limit) = (query.after_key()?, query.fetch_limit()?);
+        let [after] = query.after_key()?;
+        let limit = query.fetch_limit()?;
         page_reply(program_tokens::page(ctx, caller, &after, limit)?, limit)
     })
 }

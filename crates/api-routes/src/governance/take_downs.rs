@@ -81,16 +81,19 @@ struct TakeDownItem {
     /// The title or summary of the subject, as far as it is public. Empty for an entry whose text is down.
     title: String,
     /// The number of an entry or an issue.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     number: Option<i64>,
     /// The kind of an entry.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     kind: Option<EntryKind>,
     /// The number of a comment, or the position of a reply. 0 for the subject itself.
     part: i64,
     mark: TakeDownMark,
     /// When the copy is erased, unless erasure is on hold. Missing if there is no copy.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     erase_at: Option<String>,
 }
 
@@ -117,7 +120,8 @@ struct TakenDownText {
     text: String,
     annexes: Vec<Annex>,
     /// For an entry of the board, the JSON whose SHA-256 is the entry's `digest`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     frozen: Option<String>,
     /// The name of the person who took it down.
     taken_by: String,
@@ -150,7 +154,8 @@ fn take_text_down(call: Call, path: PathParams<CommunityPath>, body: Body<NewTak
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::TakeDown)?;
         let NewTakeDown { subject, id, number, scope, ground, reason } = body.read()?;
-        let (part, scope) = (number.map_or(0, i64::from), scope.unwrap_or(Scope::Text));
+        let part = number.map_or(0, i64::from);
+        let scope = scope.unwrap_or(Scope::Text);
         let annexes = take_downs::take_down(ctx, &access, &Request { subject, id, part, scope, ground, reason })?;
         let still_named = files::list_still_named(ctx, access.community(), annexes)?;
         reply::json(200, &TakeDownDone { still_named: convert_all(&still_named) })
@@ -196,7 +201,8 @@ async fn read_text_to_put_back(call: Call, path: PathParams<TakeDownPath>) -> An
 fn list_take_downs(call: Call, path: PathParams<CommunityPath>, query: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReadTakenDown)?;
-        let (limit, [before]) = (query.fetch_limit()?, query.after_key()?);
+        let limit = query.fetch_limit()?;
+        let [before] = query.after_key()?;
         let rows = listing::list_page(ctx, &access, &before, limit)?;
         reply::json(200, &Page::new(rows, limit, |(mark, _)| [mark.row.id.clone()], TakeDownItem::from))
     })

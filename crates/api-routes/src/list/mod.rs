@@ -117,10 +117,12 @@ pub(crate) struct ListPage<T> {
     /// The items, in the requested order.
     items: Vec<T>,
     /// The `cursor` for the next page; use it with the same filter and order. Missing on the last page.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     next: Option<String>,
     /// The number of all matching rows, if `count=true` was sent.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     count: Option<usize>,
 }
 

@@ -145,7 +145,9 @@ impl<R: ListRow, P> RowScanner<'_, R, P> {
     where
         P: FnMut(&mut Context<'_>, [String; N], i64) -> Result<Vec<R>>,
     {
-        let (selection, mut rows, mut count) = (self.selection, Vec::new(), 0_usize);
+        let selection = self.selection;
+        let mut rows = Vec::new();
+        let mut count = 0_usize;
         // For the first page, the rows are counted while they are read.
         let count_while_reading = must_count && after.is_none();
         if must_count && !count_while_reading {

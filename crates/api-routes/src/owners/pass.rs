@@ -120,7 +120,8 @@ struct EndedSignIn {
     unit: Address,
     reason: SignInEnd,
     /// When the number was last changed. Only with `number_changed`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     changed_at: Option<String>,
 }
 
@@ -241,7 +242,8 @@ fn resume_owners(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     params(CommunityPath, ("Yepiao-Secret" = Option<String>, Header, nullable = false, description = "The owner's pass, for `everywhere`")),
     responses((status = 204, description = "Signed out")))]
 async fn sign_owner_out(call: Call, path: PathParams<CommunityPath>, body: Body<OwnerSignOut>) -> Answer {
-    let (cookie, secret) = (VisitorCookie::of_owner(&call), call.secret());
+    let cookie = VisitorCookie::of_owner(&call);
+    let secret = call.secret();
     // The reply has the cookie of those who stay, so only the same browser may get it again by an `Idempotency-Key`.
     let request = [body.raw_bytes().as_ref(), cookie.value.as_bytes()].concat();
     call.write_anonymous(request.into(), move |ctx| {

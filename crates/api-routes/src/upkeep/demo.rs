@@ -81,7 +81,8 @@ fn get_tour(call: Call, tour: &Tour) -> PendingAnswer {
     // Read the status before the database, so that a client that sees a finished job also sees its changes.
     let status = tour.status();
     call.query_anonymous(move |ctx| {
-        let (community, poll) = (status.community_id.as_str(), status.poll_id.as_str());
+        let community = status.community_id.as_str();
+        let poll = status.poll_id.as_str();
         let stage = demo::load_stage(ctx, poll)?;
         reply::json(200, &TourStatus { community, poll, stage, busy: status.job.is_some(), failed: status.failure.as_ref() })
     })

@@ -70,7 +70,9 @@ async fn show_metrics(call: Call) -> Answer {
 
 /// Measures the disks and the last backup, and renders all metrics. It makes no statement.
 fn render_metrics(service: &Service) -> String {
-    let (metrics, folder, now) = (service.metrics(), service.backup_folder(), service.now());
+    let metrics = service.metrics();
+    let folder = service.backup_folder();
+    let now = service.now();
     metrics.set_version(service.version());
     if let Some(folder) = folder {
         // Without a backup the age counts from 1970, so that one rule finds both faults.

@@ -21,10 +21,12 @@ use yepiao_flows::upkeep::home::{self, Home};
 #[derive(Serialize, ToSchema)]
 struct OwnerHome {
     /// The owner's masked number. Missing if the roll has none, and the code went to a co-owner.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     phone: Option<String>,
     /// When the number was last changed, or given after the estate's first roll.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     phone_changed_at: Option<String>,
     /// The owner's units on the newest roll. Without an ID number on the roll, or with a co-owner's phone, only the one that was
     /// named at the sign-in.
@@ -85,13 +87,16 @@ struct HomeList {
     takes_lines: bool,
     /// Whether the flats have co-owners, who may have given the response.
     shared: bool,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     response: Option<HomeResponse>,
 }
 
 impl From<home::HomeList> for HomeList {
     fn from(home::HomeList { list, takes_lines, is_shared, response }: home::HomeList) -> Self {
-        let (id, title, purpose) = (list.row.id, list.content.title, list.row.purpose);
+        let id = list.row.id;
+        let title = list.content.title;
+        let purpose = list.row.purpose;
         Self { id, title, purpose, takes_lines, shared: is_shared, response: response.map(HomeResponse::from) }
     }
 }

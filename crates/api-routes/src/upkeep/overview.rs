@@ -31,11 +31,13 @@ struct OverviewRow {
     /// The name of the estate's street office.
     street: String,
     /// The number of owners on the newest roll. Missing if there is no roll.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     owners: Option<u64>,
     has_chair: bool,
     /// The account of the chair who was appointed last. `POST …/staff/{account}/contact` gives the phone, and logs the look.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     chair: Option<String>,
     /// Whether a chair has a valid invitation but has not joined yet. False if the estate has a chair.
     chair_invited: bool,
@@ -46,7 +48,8 @@ struct OverviewRow {
     #[schema(required = false)]
     has_term_proposal: bool,
     /// The poll that is open for voting, or else the newest active poll. A poll is active until it is filed or cancelled.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     poll: Option<OverviewPoll>,
     /// The other active polls: open polls first, then newest first.
     other_polls: Vec<OverviewPoll>,
@@ -55,15 +58,18 @@ struct OverviewRow {
     /// The number of unanswered objections in the active polls.
     objections: i64,
     /// The id of the oldest active poll that has an unanswered objection.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     objected_poll: Option<String>,
     /// The next deadline that is not overdue.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     next: Option<OverviewDate>,
     /// The overdue deadlines, earliest first.
     overdue: Vec<OverviewDate>,
     /// The last day of the committee's term. Missing if no committee is recorded.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = Date)]
     term_ends_on: Option<String>,
     /// The estate's tasks, most urgent first: its legal duties, what keeps a poll from opening or from its result, objections,
     /// issues, and a missing chair or roll. `GET /api/v1/communities/{community}/tasks` has all of them.
@@ -84,10 +90,12 @@ struct OverviewPoll {
     #[schema(required = false)]
     decided_nothing: bool,
     /// The number and floor area of the owners who have voted. Missing until voting starts.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     took_part: Option<PeopleAndArea>,
     /// The number and floor area of the owners who may vote. Missing until voting starts.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     entitled: Option<PeopleAndArea>,
 }
 
@@ -101,7 +109,8 @@ struct OverviewDate {
     #[schema(format = Date)]
     day: String,
     /// The id of the related poll. It can differ from the row's `poll`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     poll: Option<String>,
 }
 
@@ -121,7 +130,8 @@ struct SummaryQuery {
 struct OverviewSummary {
     estates: i64,
     /// Missing for more than 200 estates, unless `complete=true` was sent.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     figures: Option<OverviewFigures>,
 }
 

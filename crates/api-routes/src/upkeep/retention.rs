@@ -20,7 +20,8 @@ struct DataRetention {
     kinds: Vec<PersonalDataKind>,
     /// The erasures that are due within 30 days, earliest first.
     upcoming: Vec<UpcomingErasure>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     hold: Option<ErasureHold>,
     /// Whether the caller is a supervisor who is not on the committee. A hold that they place is a supervisor's hold.
     acts_as_supervisor: bool,
@@ -52,13 +53,16 @@ struct UpcomingErasure {
     /// The kind of data to erase. `roll` means the older versions of the roll.
     kind: ErasureKind,
     /// The poll's id.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     poll: Option<String>,
     /// The poll's title.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     title: Option<String>,
     /// Present, and true, if the lists are petitions. Only supervisors who are not on the committee get such an entry.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     of_petitions: Option<bool>,
     count: i64,
     /// When the first item will be erased.

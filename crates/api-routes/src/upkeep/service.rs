@@ -61,7 +61,8 @@ pub(crate) fn routes(router: &mut Router) {
     tag = "public", operation_id = "shown", security(()), responses((status = 200, description = "Information about the service", body = ServiceInfo)))]
 async fn show_service(call: Call) -> Answer {
     let service = call.service();
-    let (demo, test_clock) = (service.clock().is_demo(), service.clock().is_movable());
+    let demo = service.clock().is_demo();
+    let test_clock = service.clock().is_movable();
     let pages = service.pages().offline_digests();
     let offline_pages = pages.map(|(name, digest)| OfflinePage { name: name.into(), sha256: digest.to_string() }).collect();
     let sender = service.sms();

@@ -30,7 +30,8 @@ struct SystemFinding {
     level: Level,
     subject: BilingualText,
     state: BilingualText,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     advice: Option<BilingualText>,
 }
 
@@ -65,9 +66,11 @@ struct TestMessageInput {
 #[derive(Serialize, ToSchema)]
 struct TestMessageResult {
     /// The code that the phone should receive. It is only a test and grants no access.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     code: Option<String>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     failure: Option<BilingualText>,
 }
 
@@ -83,7 +86,8 @@ pub(crate) fn routes(router: &mut Router) {
     tag = "system", params(ChecksQuery), responses((status = 200, description = "The results of the checks", body = SystemReport)))]
 async fn show_checks(call: Call, query: QueryParams<ChecksQuery>) -> Answer {
     call.query_signed_in_value(|_, caller| Ok(access::require_operator(caller)?)).await?;
-    let (service, must_be_new) = (call.shared_service(), query.fresh == Some(true));
+    let service = call.shared_service();
+    let must_be_new = query.fresh == Some(true);
     let Report { checked_at, findings } = call.wait_for(move || checks::report(&service, must_be_new)).await?;
     let findings = findings.into_iter().map(SystemFinding::from).collect();
     let version = call.service().version().to_owned();
@@ -109,7 +113,8 @@ async fn send_test_message(call: Call, body: Body<TestMessageInput>) -> Answer {
     }
     // Write the audit entry first, so that no message is sent without being logged.
     call.write_signed_in_value(|ctx, caller| Ok(system::record_test_message(ctx, caller)?)).await?;
-    let (service, spent_at) = (call.shared_service(), call.service().now());
+    let service = call.shared_service();
+    let spent_at = call.service().now();
     let result = match call.wait_for(move || service.send_test_sms(&phone)).await? {
         Ok(code) => TestMessageResult { code: Some(code), failure: None },
         Err(SmsFault(words)) => {

@@ -31,10 +31,12 @@ struct EstateTasks {
     /// The 20 duties that the caller's side has marked as done last, newest first.
     done: Vec<DoneTask>,
     /// The newest committee. Missing if there is none, or if the caller may not see it.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     committee: Option<CommitteeInBrief>,
     /// Missing unless the caller may begin a poll.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     voting_years: Option<VotingYears>,
 }
 
@@ -63,7 +65,8 @@ struct RunningPoll {
     /// Whether the preparatory group convenes it.
     is_first: bool,
     /// The id of the petition that it answers.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     petition: Option<String>,
     /// How many of its `stages` it has reached.
     stage: usize,
@@ -73,7 +76,8 @@ struct RunningPoll {
     /// What it waits for, in a line.
     note: BilingualText,
     /// Present only during the voting, and not for auditors.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     turnout: Option<RunningTurnout>,
 }
 

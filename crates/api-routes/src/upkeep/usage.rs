@@ -43,12 +43,14 @@ struct ServiceUsage {
     /// The quota of files of an estate that has none of its own, in MiB.
     estate_mib: i64,
     /// The size that the database may reach, in MiB, if one is set.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     database_mib: Option<i64>,
     /// The limits that an operator has set. The others come from options.
     own_limits: Vec<LimitName>,
     /// The room that the database has left. Missing if its disk cannot be measured and `database_mib` is not set.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     free_bytes: Option<u64>,
     /// The room that is kept for voting. Uploads are refused before they take it.
     reserved_bytes: u64,
@@ -60,7 +62,8 @@ struct ShareUsage {
     share: Share,
     sent: i64,
     /// Missing if this part has no limit.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     limit: Option<i64>,
 }
 
@@ -111,7 +114,8 @@ impl UsageRow {
 
     fn into_view(self) -> Option<EstateUsage> {
         let EstateUse { id, name, sent_in_month, sent_today, sms_per_day, storage, own_limits } = self.estate?;
-        let (stored_bytes, quota_bytes) = (storage.used_bytes, storage.quota_bytes);
+        let stored_bytes = storage.used_bytes;
+        let quota_bytes = storage.quota_bytes;
         Some(EstateUsage { id, name, sent_in_month, sent_today, sms_per_day, stored_bytes, quota_bytes, own_limits })
     }
 }

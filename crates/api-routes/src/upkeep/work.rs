@@ -45,7 +45,8 @@ struct PendingWork {
     /// A page of the communities in which the caller has a role, oldest first. Operators get all communities.
     communities: Vec<CommunityWork>,
     /// `cursor` for the next page; missing on the last page.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     next: Option<String>,
 }
 
@@ -56,17 +57,20 @@ struct CommunityWork {
     community: String,
     name: String,
     /// The preparatory group's deadline for holding the first assembly. Missing if the group's founding date is unknown.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date, nullable = false)]
     group_until: Option<String>,
     /// The proposed schedule for an election. Present only before the first poll and before the preparatory group's deadline.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     plan: Vec<PlanStage>,
     /// If this community is a rehearsal, the real community that it belongs to.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     rehearsal_of: Option<String>,
     /// If this is a rehearsal, the time when it is deleted.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = DateTime, nullable = false)]
     rehearsal_until: Option<String>,
     /// The caller's roles in the community. Empty if the caller is only an operator.
     roles: Vec<Role>,
@@ -79,7 +83,8 @@ struct CommunityWork {
     #[schema(required = false)]
     has_committee: bool,
     /// The caller's own office on the committee. Missing if they have no seat.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     seat: Option<Office>,
     /// Tasks that do not belong to a poll.
     tasks: Vec<Task>,
@@ -99,7 +104,8 @@ struct OpenDuty {
     /// The id of the related poll, term, event, meeting or petition. For a periodic duty, the last day of the period.
     subject: String,
     /// A display name for the subject, in Chinese: a title, a name or a period.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     about: Option<String>,
     /// The deadline (inclusive).
     #[schema(format = Date)]
@@ -112,7 +118,9 @@ struct OpenDuty {
 
 impl From<duties::OpenDuty> for OpenDuty {
     fn from(open_duty: duties::OpenDuty) -> Self {
-        let (due, law, takes_tick) = (open_duty.due.value.to_string(), Citation::new(&open_duty.due), open_duty.can_be_ticked());
+        let due = open_duty.due.value.to_string();
+        let law = Citation::new(&open_duty.due);
+        let takes_tick = open_duty.can_be_ticked();
         Self { duty: open_duty.duty, subject: open_duty.subject, about: open_duty.about, due, law, takes_tick }
     }
 }
@@ -130,7 +138,8 @@ struct PollWork {
     #[schema(required = false)]
     decided_nothing: bool,
     /// When the current legal period or the nomination period ends.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     until: Option<String>,
     /// The conditions that prevent the voting from starting on time. Listed only after the announcement.
     opening_lacks: Vec<OpeningBlocker>,
@@ -161,10 +170,12 @@ struct Task {
     /// The number of pending items.
     count: i64,
     /// When the oldest pending item was created.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     oldest: Option<String>,
     /// For `erasures`, when the first erasure is due. For `envelopes`, the deadline for entering them. Missing for other kinds.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     due: Option<String>,
 }
 
@@ -181,7 +192,9 @@ fn to_task_views(tasks: Vec<Backlog>) -> Vec<Task> {
 impl From<PollBacklogs> for PollWork {
     fn from(counted: PollBacklogs) -> Self {
         let PollBacklogs { poll, until, opening_blockers: blockers, tasks, .. } = counted;
-        let (title, state, until) = (poll.title_with_extent(), poll.phase(), until.map(to_rfc3339));
+        let title = poll.title_with_extent();
+        let state = poll.phase();
+        let until = until.map(to_rfc3339);
         let blockers = blockers.into_iter().map(OpeningBlocker::from).collect();
         let decided_nothing = poll.has_decided_nothing();
         Self { poll: poll.row.id, title, state, decided_nothing, until, opening_lacks: blockers, tasks: to_task_views(tasks) }
@@ -222,7 +235,8 @@ pub(crate) fn routes(router: &mut Router) {
 fn list_work(call: Call, query: QueryParams<WorkQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let page = PageQuery::new(query.cursor.clone(), Some(query.limit.as_deref().unwrap_or(DEFAULT_LIMIT).to_owned()));
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let search = CommunitySearch { words: query.q.as_deref(), community: query.community.as_deref(), office: None };
         let rows = communities::page(ctx, caller, &search, &after, limit)?;
         let (estates, next_cursor) = Page::new(rows, limit, |row| [row.id.clone()], |row| row).into_parts();

@@ -111,7 +111,8 @@ struct MandateView {
     area: u64,
     /// The name of the agent, or the names of the witnesses.
     names: String,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     authority: Option<ProxyAuthority>,
     /// The folder that holds the mandate's scans, at `…/documents/{folder}`.
     folder: String,
@@ -141,7 +142,9 @@ impl From<Mandate> for MandateView {
             Terms::Proxy { items, instructed, until, .. } => Some(ProxyAuthority { items, instructed, until: to_rfc3339(until) }),
             Terms::Guardian { .. } | Terms::Help { .. } => None,
         };
-        let (room, address, recorded_at) = (unit.to_string(), unit.into(), to_rfc3339(row.recorded_at));
+        let room = unit.to_string();
+        let address = unit.into();
+        let recorded_at = to_rfc3339(row.recorded_at);
         Self {
             id: row.id,
             kind: row.kind,

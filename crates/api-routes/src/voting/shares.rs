@@ -77,7 +77,8 @@ fn list_public_shares(call: Call, path: PathParams<PublicPollPath>, query: Query
 fn list_shares(call: Call, path: PathParams<PollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let poll = load_poll(ctx, caller, &path)?;
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let skip: usize = parse_cursor_key(&after, 0)?;
         let table = shares::find_table(ctx, &poll)?.ok_or(Refusal::NoShares)?;
         reply::json(200, &Shares::new(&table, None, skip, limit))

@@ -59,7 +59,8 @@ impl DiskSpace {
 /// Logs the disks that are low on space.
 pub(crate) fn log_low_space(service: &Service) {
     for disk in [DiskSpace::for_database(service.database_url()), DiskSpace::for_temp_files()].into_iter().flatten() {
-        let (folder, free_mib) = (disk.folder.display(), disk.free_bytes >> 20);
+        let folder = disk.folder.display();
+        let free_mib = disk.free_bytes >> 20;
         match disk.free_space_level() {
             FreeSpace::Enough => {}
             FreeSpace::Low => tracing::warn!(%folder, free_mib, "the disk is getting full: make room"),

@@ -152,7 +152,8 @@ fn update_terms(service: &Service) {
 /// Announces upcoming erasures and erases expired personal data, in the next communities of the pass. A failure in one community
 /// does not block the others.
 fn continue_erasure(service: &Service, backlog: &mut Backlog) {
-    let (now, mut batch_size) = (service.now(), 1);
+    let now = service.now();
+    let mut batch_size = 1;
     let is_check_due = backlog.erasure_checked_at.is_none_or(|at| now.saturating_sub(at) >= ERASURE_INTERVAL_MS);
     if is_check_due {
         backlog.erasure_checked_at = Some(now);
@@ -211,7 +212,8 @@ fn check_clock(service: &Service) -> Result<Option<ClockJump>, Error> {
 
 /// Logs a message that the machine's clock may be wrong, with advice on what to do.
 pub(crate) fn log_clock_jump(jump: ClockJump) {
-    let (now, seen) = (to_rfc3339(jump.now), to_rfc3339(jump.last_seen_at));
+    let now = to_rfc3339(jump.now);
+    let seen = to_rfc3339(jump.last_seen_at);
     tracing::error!(
         now,
         seen,
@@ -247,7 +249,8 @@ fn delete_expired_rehearsals(service: &Service) {
 }
 
 fn run_timer(service: &Service, timer: &Timer) {
-    let (poll, action) = (&timer.poll_id, timer.action.as_str());
+    let poll = &timer.poll_id;
+    let action = timer.action.as_str();
     match transaction::write(service, |ctx| schedule::run(ctx, timer)) {
         Ok(true) => tracing::info!(%poll, %action, "done in time"),
         Ok(false) => {}

@@ -98,7 +98,8 @@ fn needs_permit(request: &HttpRequest, service: &Service) -> bool {
         .and_then(|length| length.parse::<usize>().ok())
         .is_some_and(|length| length <= DEFAULT_MAX_BYTES);
     let is_valid_token = |token| {
-        let (tokens, now) = (service.tokens(), service.now());
+        let tokens = service.tokens();
+        let now = service.now();
         tokens.verify(token, now).is_some()
             || request.match_info().get("poll").is_some_and(|poll| tokens.verify_cast_token(poll, token, now).is_some())
     };

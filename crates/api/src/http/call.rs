@@ -284,7 +284,8 @@ impl Call {
     where
         F: Fn(&mut Context<'_>, &Caller) -> Result<Reply> + Send + 'static,
     {
-        let (service, job) = (self.service.clone(), self.authenticate(Box::new(job)));
+        let service = self.service.clone();
+        let job = self.authenticate(Box::new(job));
         Box::pin(async move {
             let result = run_blocking(move || transaction::dry_run(&service, job)).await;
             result.unwrap_or(Err(Failure::Code(Code::Busy))).map(reply::send).map_err(|failure| self.problem(failure))
@@ -303,7 +304,8 @@ impl Call {
     /// Returns the reply that [`Self::write_signed_in`] stored for the same request, for handlers that act outside the database.
     pub async fn find_stored_reply(&self, body: Bytes) -> Result<Option<Reply>, Problem> {
         let Some(key) = self.idempotency_key.clone().map_err(|code| self.problem(code.into()))? else { return Ok(None) };
-        let (method, path) = (self.request.method().to_string(), self.request.path().to_owned());
+        let method = self.request.method().to_string();
+        let path = self.request.path().to_owned();
         self.write_signed_in_value(move |ctx, caller| {
             let request = IdempotentRequest::new(caller, &key, &[method.as_bytes(), path.as_bytes(), &body]);
             let stored = idempotency::find_reply(ctx, &request)?;
@@ -459,7 +461,8 @@ impl Call {
     /// Receives an uploaded photo or document and prepares it for storing, without a database connection. Check the caller's
     /// permissions first, because the whole file is held in memory.
     pub async fn receive_upload(&self, payload: web::Payload, kind: files::Kind, sender: Uploader) -> Result<Upload, Problem> {
-        let (uploads, problem) = (self.service.uploads(), |code: Code| self.problem(code.into()));
+        let uploads = self.service.uploads();
+        let problem = |code: Code| self.problem(code.into());
         let permit = uploads.slots(sender).acquire(self.client_ip()).await.map_err(problem)?;
         let advice = if kind == files::Kind::Annex { SHRINK_THE_ANNEX } else { SEND_A_SMALLER_FILE };
         let file = self.sanitize_file(self.read_file(payload, files::MAX_UPLOAD_BYTES, advice).await?, kind).await?;
@@ -517,7 +520,8 @@ impl Call {
     /// Converts a failure to an error response. Internal errors are logged once, here, and their details are not sent to the
     /// caller.
     pub fn problem(&self, failure: Failure) -> Problem {
-        let (mut invalid_fields, mut explanation) = (Vec::new(), None);
+        let mut invalid_fields = Vec::new();
+        let mut explanation = None;
         let (code, pointer) = match failure {
             Failure::Code(code) => (code, None),
             Failure::Body(pointer) => (Code::BadBody, Some(pointer)),

@@ -59,7 +59,8 @@ pub struct Page<T> {
     /// The items, in a fixed order.
     items: Vec<T>,
     /// `cursor` for the next page; missing on the last page.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     next: Option<String>,
 }
 

@@ -96,10 +96,12 @@ pub struct ProblemBody {
     /// A short human-readable text. It is in English if `Accept-Language` begins with `en`, otherwise in Chinese.
     title: String,
     /// A more detailed human-readable explanation.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     detail: Option<String>,
     /// The latest allowed time. Present only if a time was rejected as too late.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     latest: Option<String>,
     /// The request id. The operator needs it to find the request in the log.
     instance: String,
@@ -116,7 +118,8 @@ pub struct FieldProblem {
     /// A stable, machine-readable error code.
     code: &'static str,
     /// A human-readable explanation.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     detail: Option<String>,
 }
 

@@ -18,7 +18,8 @@ impl RequestedRange {
     pub fn parse(header: &str, length: u64) -> Self {
         let range = header.trim().split_once('=').filter(|(unit, _)| unit.eq_ignore_ascii_case("bytes"));
         let Some((first, last)) = range.and_then(|(_, range)| range.trim().split_once('-')) else { return Self::Whole };
-        let (first, last) = (parse_bound(first), parse_bound(last));
+        let first = parse_bound(first);
+        let last = parse_bound(last);
         let bytes = match (first, last) {
             // The last `count` bytes.
             (RangeBound::Empty, RangeBound::Number(count)) => length.saturating_sub(count)..length,

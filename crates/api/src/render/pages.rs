@@ -230,7 +230,8 @@ impl PageFiles {
     /// Loads the files that are embedded in the binary. A debug build reads them from disk.
     pub fn load(source: BuiltPages, site: &Site, version: &str) -> Self {
         let read = |name: Cow<'static, str>| {
-            let (content, brotli) = (read_asset(source, &name)?, read_asset(source, &format!("{name}.br")));
+            let content = read_asset(source, &name)?;
+            let brotli = read_asset(source, &format!("{name}.br"));
             Some((name.clone().into_owned(), StaticFile { brotli, ..StaticFile::new(&name, content) }))
         };
         let names = (source.list)().into_iter().filter(|name| !name.ends_with(".br"));

@@ -30,7 +30,8 @@ pub(crate) fn svg(text: &str) -> Option<Zeroizing<String>> {
          shape-rendering=\"crispEdges\"><path fill=\"#fff\" d=\"M0 0h{side_len}v{side_len}H0z\"/><path d=\""
     );
     for (row, line) in colors.chunks(width.max(1)).enumerate() {
-        let (mut x, y) = (QUIET_ZONE, row.saturating_add(QUIET_ZONE));
+        let mut x = QUIET_ZONE;
+        let y = row.saturating_add(QUIET_ZONE);
         // Draw adjacent dark modules as one bar. This halves the SVG's size and avoids visible lines between modules.
         for run in line.chunk_by(PartialEq::eq) {
             let length = run.len();

@@ -183,7 +183,9 @@ mod tests {
 
     #[test]
     fn an_address_leaves_a_limited_amount_in_a_day() {
-        let (limits, ip, other_ip) = (Limits::new(Rates::default()), address("203.0.113.1"), address("203.0.113.2"));
+        let limits = Limits::new(Rates::default());
+        let ip = address("203.0.113.1");
+        let other_ip = address("203.0.113.2");
         assert_eq!((0..30).filter(|_| limits.allow_upload(ip, 10 << 20)).count(), 20);
         assert!(limits.allow_upload(other_ip, 10 << 20));
         assert_eq!((0..30).filter(|_| limits.allow_submission(ip, Submission::Objection)).count(), 10);

@@ -114,8 +114,11 @@ where
 
 /// Pauses the public logs if the database of a new connection may be missing the newest log entries.
 fn pause_logs_if_stale(service: &Service, connection: &mut Connection) -> Result<(), Error> {
-    let (identity, now, mut rng) = (Identity::query(connection), service.now(), new_rng()?);
-    let (identity, heads) = (identity.as_ref(), service.written_heads().list(now));
+    let identity = Identity::query(connection);
+    let now = service.now();
+    let mut rng = new_rng()?;
+    let identity = identity.as_ref();
+    let heads = service.written_heads().list(now);
     if store::read(connection, |conn| {
         continuity::is_database_intact(&mut service.context(conn, now, &mut rng), identity, &heads)
     })? {

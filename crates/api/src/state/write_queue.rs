@@ -73,11 +73,13 @@ mod tests {
 
     #[test]
     fn who_came_first_writes_first_and_who_lost_patience_is_not_waited_for() {
-        let (writers, order) = (WriteQueue::default(), Mutex::new(Vec::new()));
+        let writers = WriteQueue::default();
+        let order = Mutex::new(Vec::new());
         thread::scope(|scope| {
             let first = writers.wait(LONG_TIMEOUT).unwrap();
             for index in 0..4 {
-                let (writers, order) = (&writers, &order);
+                let writers = &writers;
+                let order = &order;
                 scope.spawn(move || {
                     let _turn = writers.wait(LONG_TIMEOUT).unwrap();
                     order.lock().unwrap().push(index);

@@ -63,7 +63,8 @@ pub struct Offer {
     /// One text for each of the question's columns.
     cells: Vec<String>,
     /// What the offer costs the owners together, in fen.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     amount: Option<u64>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]

@@ -19,13 +19,16 @@ pub struct OwnClaim {
     state: ClaimStatus,
     #[schema(format = DateTime)]
     created_at: String,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = DateTime, nullable = false)]
     decided_at: Option<String>,
     /// The day by which the staff answer. Only a waiting change of number has one.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date, nullable = false)]
     due_on: Option<String>,
     /// The staff's answer.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(value_type = String, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = String, nullable = false)]
     answer: Option<Zeroizing<String>>,
 }
 

@@ -28,7 +28,8 @@ pub struct Invitation {
     role: Grant,
     buildings: Vec<String>,
     /// The name of the invited person, if given.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     name: Option<String>,
     /// The account that created the invitation. Missing if it was created on the command line.
     #[serde(skip_serializing_if = "Option::is_none")]

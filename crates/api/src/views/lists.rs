@@ -80,10 +80,12 @@ pub struct TotalsView {
     lapsed: u64,
     questions: Vec<ListQuestionTotals>,
     /// The result. Present only for a signed vote that is closed.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     verdict: Option<MatterVerdict>,
     /// The majority that a signed vote needs.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     majority: Option<Majority>,
 }
 
@@ -156,11 +158,13 @@ struct ListDisclosure {
     /// The number of voters for whom a line from such a number was kept from replacing an earlier one.
     held_back: usize,
     /// The verdict by the roll of the publication. Present only if it differs.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     verdict_as_published: Option<MatterVerdict>,
     /// The verdict without changed numbers, and with each owner's own response in place of an entered one. Present only if it
     /// differs.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     verdict_by_own_lines: Option<MatterVerdict>,
     /// All this in sentences, as on the board.
     remarks: Vec<ListDisclosureRemark>,
@@ -210,7 +214,8 @@ struct ListHeadCount {
     entitled: u64,
     answered: u64,
     /// The people for each option. Present from five responses on.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     options: Option<Vec<u64>>,
     /// The same in a sentence.
     words: BilingualText,
@@ -247,14 +252,17 @@ pub struct ListView {
     annexes: Vec<Annex>,
     questions: Vec<ListQuestion>,
     /// The legal category of a signed vote's proposal.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     subject: Option<Subject>,
     convener: Convener,
     /// The role that published the list in the name of another body (代录).
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
     /// Present if the text or the annexes were taken down.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     taken_down: Option<TakeDownMark>,
     /// The number of full days during which owners can respond.
     days: u16,
@@ -265,39 +273,50 @@ pub struct ListView {
     #[schema(format = DateTime)]
     closes_at: String,
     /// Until when the staff can enter responses that were signed in time. The list then closes by itself. Missing in a draft.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     entry_ends_at: Option<String>,
     /// Whether an owner can answer now.
     takes_lines: bool,
     /// False for a signed vote in a place whose law allows votes by phone only on its own platform.
     takes_phone: bool,
     /// What the law of the place says about votes by phone, if it restricts them.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     phone_note: Option<BilingualText>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     published_at: Option<String>,
     /// When the list was closed or cancelled.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     ended_at: Option<String>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     cancel_reason: Option<String>,
     /// The eligible voters at the time of publication. Updated when the list is closed.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     entitled: Option<PeopleAndArea>,
     /// Present once the list is closed.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     totals: Option<TotalsView>,
     /// Present with `totals` or `head_count`, unless a program before 0.4.0 closed the list.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     disclosure: Option<ListDisclosure>,
     /// Present if a signed vote was cancelled after owners had voted.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     head_count: Option<ListHeadCount>,
     /// SHA-256 of `table.csv`. Present once the list is closed.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     digest: Option<String>,
     /// Present once it has ended, unless a program before 0.4.0 ended it. There is then an `evidence.zip`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     signed_end: Option<ListSignedEnd>,
     /// Whether owners get an SMS when the staff enter a response for them. This depends on the operator's SMS provider and
     /// templates.

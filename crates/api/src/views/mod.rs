@@ -54,7 +54,8 @@ pub struct Message {
     /// The message's template, which shows what the message is about.
     template: Topic,
     /// The recipient's id. Missing if the message is a one-time code.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     recipient: Option<String>,
     /// The delivery state: `waiting` (for the scheduled time or a retry), `sending`, `accepted` by the carrier, `delivered` to
     /// the phone, or `failed`.
@@ -65,7 +66,8 @@ pub struct Message {
     /// The number of failed attempts so far. It is meaningful only while the message is waiting or being sent.
     failures: i64,
     /// Why sending failed.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     because: Option<MessageFailure>,
     #[schema(format = DateTime)]
     created_at: String,

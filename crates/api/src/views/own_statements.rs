@@ -17,7 +17,8 @@ use crate::to_rfc3339;
 pub struct OwnIssueView {
     number: i64,
     /// The id of the named list, if the issue is an objection to one.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     list: Option<String>,
     #[schema(format = DateTime)]
     at: String,
@@ -25,7 +26,8 @@ pub struct OwnIssueView {
     overdue: bool,
     withdrawn: bool,
     /// The staff's summary. Missing until they accept the issue.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     summary: Option<String>,
     /// The owner's own words, with their additions.
     #[schema(value_type = String)]
@@ -33,7 +35,8 @@ pub struct OwnIssueView {
     /// False if somebody typed the owner's name and number without signing in.
     signed_in: bool,
     /// The newest reply that was not taken down.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     reply: Option<LatestIssueReply>,
 }
 
@@ -87,9 +90,11 @@ pub struct OwnObjectionView {
     /// False if somebody typed the owner's name and number without signing in.
     signed_in: bool,
     /// Missing until the objection is answered, like `answer`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     decision: Option<ObjectionDecision>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     answer: Option<String>,
 }
 

@@ -18,10 +18,12 @@ pub struct PlanStage {
     #[schema(format = Date)]
     from: String,
     /// The last day for posting this phase's notice at all places.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = Date)]
     post_by: Option<String>,
     /// The last day of the publication, nomination or voting period. For `filed`, the filing deadline. Missing if it has passed.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = Date)]
     until: Option<String>,
     /// Whether the dates may still change, because the rule set has no holiday calendar for them.
     provisional: bool,
@@ -45,16 +47,20 @@ pub struct StepWarning {
     /// A description of the problem.
     words: BilingualText,
     /// The consequences of the problem, and what to do about it.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     advice: Option<BilingualText>,
     /// The step that the warning applies to. Missing if the warning is about a general duty and applies to every step.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     step: Option<WarnedStep>,
     /// The kind of notice that the warning is about.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     notice: Option<NoticeKind>,
     /// The deadline for fixing the problem.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     due: Option<String>,
     /// Whether the deadline has passed.
     overdue: bool,

@@ -67,14 +67,17 @@ pub struct Candidate {
     building: String,
     /// The candidate's age range, for example `60-69`.
     age_band: String,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     political_status: Option<String>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     occupation: Option<String>,
     resume: String,
     plans: String,
     /// SHA-256 of the photo.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     photo: Option<String>,
 }
 
@@ -107,7 +110,8 @@ pub enum PollItem {
         /// three quarters.
         majority: Majority,
         /// What the matter costs the owners together, in fen.
-        #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
         amount: Option<u64>,
         #[serde(skip_serializing_if = "Vec::is_empty")]
         #[schema(required = false)]
@@ -197,7 +201,8 @@ struct PublishedRoll {
     /// The salted digest of the whole roll. `opening.json` will contain this digest.
     digest: String,
     /// SHA-256 of the public list.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     masked_digest: Option<String>,
     #[schema(format = DateTime)]
     published_at: String,
@@ -238,17 +243,20 @@ pub struct PeriodView {
     began: String,
     /// The last day of the period, in local time. The whole day is included, except for `vote_window`, which ends at `ends`.
     /// Missing if the rule set has no holiday calendar for that year, or if the notice is not posted yet.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = Date)]
     last_day: Option<String>,
     /// When the period ends (exclusive).
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     ends: Option<String>,
     /// Whether the notice still has to be posted at some places. If so, the end of the period is not known yet.
     waits_for_notice: bool,
     /// Whether the period has started although some places lack a photo of the posted notice. If so, its end could be delayed.
     lacks_photos: bool,
     /// The year for which the rule set has no holiday calendar, if there is one.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     lacks_holidays_of: Option<i16>,
 }
 
@@ -258,7 +266,8 @@ pub struct PeriodView {
 struct OverrideView {
     period: LegalPeriod,
     /// When the period would have ended. Missing if the rule set has no holiday calendar for that year.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     due: Option<String>,
     #[schema(format = DateTime)]
     at: String,
@@ -288,14 +297,16 @@ struct RemovedCandidateView {
     /// Why the candidate was removed: `withdrew`, `ineligible` or `died`.
     #[schema(value_type = String)]
     cause: StrikeCause,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     reason: Option<String>,
     /// Who decided to remove the candidate. For a withdrawal, this is the candidate.
     authority: String,
     #[schema(format = DateTime)]
     at: String,
     /// The index of the log entry that records the removal's digest. Missing until the voting begins.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     index: Option<i64>,
 }
 
@@ -317,13 +328,16 @@ pub struct PollSummary {
     title: String,
     text: String,
     /// If this is a re-vote, the id of the poll that ended in a tie.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     revote_of: Option<String>,
     /// If this is a run-off, the id of the first round.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     follows: Option<String>,
     /// The id of this poll's run-off, unless that is cancelled. Visitors see it once the run-off is public.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     run_off: Option<String>,
     /// The buildings and stairs that decide alone. Missing if the whole estate decides.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -335,17 +349,20 @@ pub struct PollSummary {
     annexes: Vec<Annex>,
     /// The seed of the lot that ordered the offers: the poll's id and the millisecond of the announcement. Offers are sorted by
     /// the SHA-256 of `yepiao/draw/v1|SEED|NAME`. Missing before the announcement, or if there are no offers.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     offer_seed: Option<String>,
     /// The questions in ballot order. They cannot change after the announcement.
     items: Vec<PollItem>,
     /// Who convenes the meeting and signs its notices.
     convener: Convener,
     /// The role that runs the poll in the name of a convener for whom it does not speak (代录).
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
     /// The id of the poll whose arrangements this one took over.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     began_from: Option<String>,
     state: Phase,
     state_name: BilingualText,
@@ -356,11 +373,14 @@ pub struct PollSummary {
     /// The round number, starting at 1. It increases when the poll returns to an earlier state or a list is published again.
     round: u32,
     rules: RuleSetSummary,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     roll: Option<PublishedRoll>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     candidates: Option<PublishedCandidates>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     meeting: Option<AnnouncedMeeting>,
     /// Legal periods that have begun.
     periods: Vec<PeriodView>,
@@ -371,10 +391,12 @@ pub struct PollSummary {
     /// Candidates removed after the announcement. They stay on the ballot but get no seat.
     struck: Vec<RemovedCandidateView>,
     /// The reason why the poll was cancelled.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     cancelled: Option<String>,
     /// The contact person whom owners can ask for help. Missing until it is set.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     contact: Option<PollContact>,
     #[schema(format = DateTime)]
     created_at: String,
@@ -401,7 +423,9 @@ fn period_view(poll: &polls::Poll, dates: PeriodDates) -> PeriodView {
 
 impl From<&polls::Poll> for PollSummary {
     fn from(poll: &polls::Poll) -> Self {
-        let (row, course, rules) = (&poll.row, &poll.course, poll.rules.rules());
+        let row = &poll.row;
+        let course = &poll.course;
+        let rules = poll.rules.rules();
         let to_meeting = |meeting: yepiao_assembly::course::Announcement| AnnouncedMeeting {
             package: meeting.package.to_string(),
             announced_at: to_rfc3339(meeting.at),
@@ -514,10 +538,12 @@ pub struct PublicPoll {
     #[schema(required = false)]
     start_delayed: bool,
     /// After a late notice: the day after its period, on which the chair can begin the voting.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = Date)]
     expected_start: Option<String>,
     /// The id of the later public poll that asks again what this one left undecided.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     repeated_by: Option<String>,
     /// Whether the roll has corrections that are currently public.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -525,20 +551,23 @@ pub struct PublicPoll {
     roll_corrected: bool,
     /// How many voters get their codes at a phone number that the staff changed or first gave in the 90 days before the roll was
     /// frozen. Missing if there are none.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     changed_phones: Option<i64>,
     /// Entries that were lost when the log was restored from a backup. Anyone who voted in the lost period has to vote again.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     losses: Vec<LostEntries>,
     /// How many receipts for lost ballots were submitted. Missing if there are none.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     lost_receipts: Option<u64>,
     // This field has no doc comment, because one would make the generated schema both a string and an object.
     #[schema(inline)]
     record_access: RecordAccess,
     /// The time until which the record is public. Missing until the poll is final or cancelled.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     record_public_until: Option<String>,
     /// Lists every time the log was restored from a backup or a standby, even if no loss is known. Anyone who voted after `since`
     /// should check their ballot.
@@ -547,7 +576,8 @@ pub struct PublicPoll {
     restorations: Vec<LogRestoration>,
     /// The nomination deadline that was announced to owners. Present only in the state `nominating`. Even after this deadline,
     /// nominations are accepted until the candidates are published.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     nomination_ends: Option<String>,
     /// Whether owners can ask for a new slip or a paper ballot: from the making of the slips until the voting ends.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -565,10 +595,12 @@ pub struct LogRestoration {
     /// The number of entries in the restored log.
     entries: i64,
     /// The time of the last restored entry. Missing if the restored log was empty.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     since: Option<String>,
     /// When the log was resumed; missing while it is paused.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     resumed_at: Option<String>,
 }
 
@@ -589,7 +621,8 @@ pub struct LostEntries {
     /// The number of lost entries.
     entries: u64,
     /// The time of the last entry before the loss. Missing if the whole log was lost.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     since: Option<String>,
 }
 

@@ -17,7 +17,8 @@ pub struct ListReceipt {
     /// The estate's public key, which signed it.
     key: String,
     /// The canonical JSON whose leaf hash is in the note. Present only for a line that this reply shows anyway.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     line: Option<String>,
 }
 

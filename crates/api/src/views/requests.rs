@@ -17,21 +17,26 @@ pub struct OwnRequest {
     #[schema(format = DateTime)]
     since: String,
     /// By when the staff are to come or to call. Only in the states `waiting` and `ready`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     due: Option<String>,
     /// When the newest paper ballot was handed over or posted. Only for the owner who is signed in, in the state `delivered`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     issued_at: Option<String>,
     /// Whether the voting has ended or was cancelled.
     voting_over: bool,
     /// The name of the canvasser who will come. Missing if the building has none, or if no visit is pending.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     canvasser: Option<String>,
     /// The name of the poll's contact.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     contact_name: Option<String>,
     /// The phone number of the poll's contact.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     contact_phone: Option<String>,
 }
 

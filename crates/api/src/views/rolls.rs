@@ -188,7 +188,8 @@ pub struct VotersFilter {
 impl VotersQuery {
     pub fn parse(&self) -> Result<VotersFilter, Code> {
         let page = PageQuery::new(self.cursor.clone(), self.limit.clone());
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let after = parse_cursor_key(&after, 0)?;
         let unit = UnitAddress { building: self.building.clone(), stair: self.stair.clone(), room: self.room.clone() };
         Ok(VotersFilter { limit, after_number: after, unit: (!self.room.trim().is_empty()).then_some(unit) })

@@ -27,7 +27,8 @@ struct SharedCost {
     /// The position of the question, from 0.
     item: usize,
     /// The position of the offer, from 0. Missing for a matter.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     offer: Option<usize>,
     /// The matter's title or the offer's name.
     name: String,
@@ -75,7 +76,8 @@ pub struct OwnShare {
     /// The position of the question, from 0.
     item: usize,
     /// The position of the offer, from 0. Missing for a matter.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     offer: Option<usize>,
     /// For all of the voter's units together, in fen.
     amount: u64,

@@ -24,17 +24,20 @@ pub struct TakeDownMark {
     /// new text stands in its place.
     scope: Scope,
     /// Missing if none was given.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     ground: Option<Ground>,
     /// Whether it was undone, so that the text is public again.
     undone: bool,
     /// The last time that a take-down of this text was undone.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     put_back: Option<PutBack>,
     /// The roles that can undo it now. A supervisor or operator who is also chair or member counts as that.
     undoable_by: Vec<Enterer>,
     /// When `chair` and `member` leave `undoable_by`. Missing if they are not in it.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     staff_undo_until: Option<String>,
 }
 

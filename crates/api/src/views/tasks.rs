@@ -23,7 +23,8 @@ pub struct EstateTask {
     area: Area,
     title: BilingualText,
     /// The title of its poll, or the name of its meeting or period, in Chinese.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     about: Option<String>,
     /// Why it matters or how it is done, in a line.
     hint: BilingualText,
@@ -37,16 +38,20 @@ pub struct EstateTask {
     #[schema(schema_with = yepiao_enums::schema::words::<Urgency>)]
     urgency: Urgency,
     /// When it is due or how long it has waited, in a few words.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     when: Option<BilingualText>,
     /// The last day (inclusive), in the estate's time zone.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = Date)]
     due: Option<String>,
     /// The days from today until `due`. Negative if it is overdue.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     days_left: Option<i64>,
     /// Where the date comes from. Missing if it follows from the estate's own plans.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     law: Option<Citation>,
     /// How many things wait.
     count: i64,
@@ -59,19 +64,24 @@ pub struct EstateTask {
     /// Whether `screen` is below `poll`.
     of_poll: bool,
     /// The id of the poll that it belongs to.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     poll: Option<String>,
     /// What tells it from others of its kind: the subject of a duty, the kind of a notice, or the id of a member.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     subject: Option<String>,
     /// The step of `poll` that it consists of.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     step: Option<StepAction>,
     /// The id of the committee's member whom it is about.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     member: Option<String>,
     /// The duty that the caller can mark as done, together with `subject`. Missing if the task takes no mark.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     tickable_duty: Option<Duty>,
     /// Whether it is done outside the service, so that the mark is all there is to do here.
     only_tick: bool,

@@ -26,17 +26,21 @@ pub struct Claim {
     /// Whether it asks for nothing but another phone number.
     is_phone_change: bool,
     /// The day by which the claimant was promised an answer. Only a waiting change of number has one.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date, nullable = false)]
     due_on: Option<String>,
     #[schema(format = DateTime)]
     created_at: String,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = DateTime, nullable = false)]
     decided_at: Option<String>,
     /// The reason for a rejection.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     reason: Option<RejectionReason>,
     /// The version of the roll that contains the confirmed claim.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     roll: Option<String>,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
@@ -120,7 +124,8 @@ impl From<DeliveryRecord> for DeliveryListItem {
 
 impl From<SlipSummary> for SlipListItem {
     fn from(SlipSummary { number, unit, name, state, records, .. }: SlipSummary) -> Self {
-        let (room, deliveries) = (unit.to_string(), records.into_iter().map(DeliveryListItem::from).collect());
+        let room = unit.to_string();
+        let deliveries = records.into_iter().map(DeliveryListItem::from).collect();
         let address = unit.clone().into();
         Self { number, building: unit.building, stair: unit.stair, room, address, name, state, deliveries }
     }
@@ -133,16 +138,20 @@ pub struct PaperListItem {
     /// The serial on the envelope: `ABCD-EFGH`.
     serial: String,
     /// The voter's number on the roll.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     number: Option<i64>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     room: Option<String>,
     /// The parts of `room`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     address: Option<Address>,
     state: PaperState,
     /// Why the paper ballot is invalid.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     because: Option<InvalidReason>,
 }
 

@@ -102,7 +102,8 @@ impl Step<'_> {
     fn lasts_as_announced(&mut self, Announcement { opens, closes, .. }: Announcement) -> Result<(), CourseRefusal> {
         let window = self.rules.vote_window_days.value;
         let least = days(window.min).min(closes.saturating_sub(opens));
-        let (late, left) = (self.act.at.saturating_sub(opens), closes.saturating_sub(self.act.at));
+        let late = self.act.at.saturating_sub(opens);
+        let left = closes.saturating_sub(self.act.at);
         let failed = self.act.by == Actor::Schedule && late < DAY_MS;
         if left.saturating_add(HOUR_MS) < least && !failed {
             let refusal = CourseRefusal::VoteWindow { min: window.min, max: window.max };

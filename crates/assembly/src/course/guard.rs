@@ -285,7 +285,8 @@ impl Step<'_> {
         due: Option<i64>,
         refusal: CourseRefusal,
     ) -> Result<(), CourseRefusal> {
-        let (act, evidence) = (self.act, self.evidence);
+        let act = self.act;
+        let evidence = self.evidence;
         let reason = match evidence.reasons.get(&period) {
             Some(named) => named,
             None if self.reason_used => return Err(refusal),

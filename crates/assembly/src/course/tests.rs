@@ -396,7 +396,8 @@ fn the_notice_has_to_have_hung_for_its_whole_period() {
 
     // Announced for a shorter time with a reason: the reason is asked for once.
     let Action::Announce { package, frozen_roll, objections, .. } = announce(Some("candidates")) else { panic!() };
-    let (opens, closes) = (day("04-08"), day("04-20"));
+    let opens = day("04-08");
+    let closes = day("04-20");
     let soon = Action::Announce { package, frozen_roll, objections, opens, closes };
     let soon = Act { override_reason: Some("临时会议".into()), ..chair(day("04-01"), soon) };
     let announced = at(Phase::CandidatesPublished).apply(&soon, &rules()).unwrap();

@@ -16,7 +16,8 @@ impl Fraction {
     /// The least number that is this share of `total`.
     pub(crate) fn least_of(self, total: usize) -> usize {
         let (Self::MoreThan([numerator, denominator]) | Self::AtLeast([numerator, denominator])) = self;
-        let (parts, denominator) = (total.saturating_mul(usize::from(numerator)), usize::from(denominator).max(1));
+        let parts = total.saturating_mul(usize::from(numerator));
+        let denominator = usize::from(denominator).max(1);
         match self {
             Self::MoreThan(_) => parts.saturating_add(1).div_ceil(denominator),
             Self::AtLeast(_) => parts.div_ceil(denominator),
@@ -65,7 +66,8 @@ impl Threshold {
     /// Whether enough have signed. Both pairs are people and area.
     pub fn is_reached(self, signed: (u64, u64), total: (u64, u64)) -> bool {
         let (people, area) = self.needed(total);
-        let (by_people, by_area) = (signed.0 >= people, area.is_none_or(|area| signed.1 >= area));
+        let by_people = signed.0 >= people;
+        let by_area = area.is_none_or(|area| signed.1 >= area);
         // An area of zero is an unknown one, which nobody has reached.
         if matches!(self, Self::Share { of: Measure::Either, .. }) {
             by_people || (by_area && total.1 > 0)

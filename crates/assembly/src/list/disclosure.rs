@@ -139,7 +139,8 @@ impl Disclosure {
     fn describe_electorate(&self) -> Vec<Text<String>> {
         let ElectorateChanges { published, removed, added, renamed, numbers_changed, roll_versions } = self.electorate;
         let roll = if removed != Weight::ZERO || added != Weight::ZERO {
-            let ([published_zh, published_en], [removed_zh, removed_en]) = (spell(published), spell(removed));
+            let [published_zh, published_en] = spell(published);
+            let [removed_zh, removed_en] = spell(removed);
             let [added_zh, added_en] = spell(added);
             [
                 format!(

@@ -87,7 +87,8 @@ pub struct LineCounts {
 
 impl LineCounts {
     pub fn new(lines: &[Line<'_>]) -> Self {
-        let (statuses, marks) = (rank(lines), mark(lines));
+        let statuses = rank(lines);
+        let marks = mark(lines);
         let find_way = |line: &Line<'_>| match line.source {
             Source::Direct { .. } => Way::Phone,
             Source::Entered { way, .. } => way,

@@ -17,8 +17,9 @@ pub fn write_result(purpose: Purpose, content: &Content, totals: &Totals, disclo
         Purpose::SignedVote => "记名表决",
     };
     let extent = if content.extent.is_empty() { "全小区".to_owned() } else { shorten_label(&content.extent) };
-    let (entitled, answered, silent) =
-        (spell_chinese(totals.entitled), spell_chinese(totals.answered), spell_chinese(totals.silent));
+    let entitled = spell_chinese(totals.entitled);
+    let answered = spell_chinese(totals.answered);
+    let silent = spell_chinese(totals.silent);
     let mut lines = vec![format!("这次{name}已经结束。{extent}共有业主 {entitled}；答复的 {answered}；没有答复的 {silent}。")];
     for (question, sums) in content.questions.iter().zip(&totals.questions) {
         let options =

@@ -46,7 +46,9 @@ pub fn write_csv(title: &str, questions: &[Question], rows: &[(&TableRow, Date)]
     let mut text = format!("\u{feff}{}{}", write_line(&[title]), write_line(&head));
     for (row, date) in rows {
         let units: Vec<String> = row.units.iter().map(label_unit).collect();
-        let (units, area, date) = (units.join("、"), SquareMetres(row.area).to_string(), date.to_string());
+        let units = units.join("、");
+        let area = SquareMetres(row.area).to_string();
+        let date = date.to_string();
         let way = row.describe_way();
         let answers = questions.iter().zip(&row.answers);
         let choices: Vec<String> = answers.map(|(question, answer)| question.name_choices(answer).unwrap_or_default()).collect();

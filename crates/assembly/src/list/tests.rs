@@ -120,7 +120,8 @@ proptest! {
         acts in prop::collection::vec((0..6_usize, prop::option::of(0..3_usize), prop::option::of(0..60_i64)), 0..40),
     ) {
         let mut board = [None; 6];
-        let (mut by_phone, mut by_any_way) = (Vec::new(), Vec::new());
+        let mut by_phone = Vec::new();
+        let mut by_any_way = Vec::new();
         for (signed_at, &(voter, option, delay)) in (0..).zip(&acts) {
             board[voter] = option;
             let answers = option.map(|option| ANSWERS[option].as_slice());
@@ -161,7 +162,8 @@ fn only_a_signed_vote_waits_for_the_notice_period() {
 #[test]
 fn the_table_keeps_text_as_text() {
     let unit = |room: &str| UnitAddress { building: "3".into(), stair: "1".into(), room: room.into() };
-    let (units, name) = (vec![unit("101"), unit("102")], "=王\"一\",".to_owned());
+    let units = vec![unit("101"), unit("102")];
+    let name = "=王\"一\",".to_owned();
     let row = TableRow { units, name, area: SMALL, answers: vec![Answer::One(1)], at: 0, way: Way::Door, marks: Vec::new() };
     let csv = write_csv("电梯", &question(), &[(&row, jiff::civil::date(2026, 3, 18))], "ab12");
     let lines: Vec<&str> = csv.lines().collect();

@@ -62,7 +62,9 @@ pub fn report(day: Date, plan: &Plan, minutes: &Minutes, find_departure: impl Fn
 }
 
 pub fn describe_attendance(minutes: &Minutes) -> String {
-    let (members, present, needed) = (minutes.members.len(), minutes.count_present(), minutes.needed);
+    let members = minutes.members.len();
+    let present = minutes.count_present();
+    let needed = minutes.needed;
     let all = if members < minutes.seats {
         format!("业主委员会设 {} 个席位，现有委员 {members} 人", minutes.seats)
     } else {
@@ -95,7 +97,8 @@ pub fn describe_verdict(minutes: &Minutes, resolution: &Resolution) -> String {
 }
 
 fn describe_count(minutes: &Minutes, resolution: &Resolution) -> String {
-    let (mut votes, needed) = (format!("{} 人同意", resolution.agreed.len()), minutes.needed);
+    let mut votes = format!("{} 人同意", resolution.agreed.len());
+    let needed = minutes.needed;
     let mut shortfall = "不足";
     if let Some(opposed) = &resolution.opposed {
         let abstained = minutes.members.iter().filter(|member| resolution.has_abstained(member)).count();

@@ -437,7 +437,8 @@ mod tests {
         for (third, fourth) in
             [(TemplateSet::Third, TemplateSet::Fourth), (TemplateSet::ThirdWithoutLink, TemplateSet::FourthWithoutLink)]
         {
-            let (third, fourth) = (third.registrations(SIGNATURE, HOST), fourth.registrations(SIGNATURE, HOST));
+            let third = third.registrations(SIGNATURE, HOST);
+            let fourth = fourth.registrations(SIGNATURE, HOST);
             let subtract = |all: &[Registration], others: &[Registration]| -> Vec<&str> {
                 all.iter().filter(|template| !others.contains(template)).map(|template| template.name).collect()
             };

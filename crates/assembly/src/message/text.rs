@@ -194,7 +194,8 @@ mod tests {
         for text in Text::ALL.into_iter().chain([Text::REMINDER, Text::RECORD_CODE, Text::ESTATE_CODE]) {
             let words = text.words(SIGNATURE, HOST);
             let template = text.template(SIGNATURE, HOST).unwrap();
-            let (is_code, is_link) = (text.category == Category::Code, text.category == Category::Link);
+            let is_code = text.category == Category::Code;
+            let is_link = text.category == Category::Link;
             assert_eq!(["验证码", "注册码", "校验码", "动态码"].iter().any(|word| words.contains(word)), is_code, "{words}");
             assert_eq!(words.contains(HOST), is_link, "{words}");
             assert!(!(is_code && (words.contains("联系") || words.contains("电话"))), "{words}");

@@ -70,7 +70,8 @@ fn parse_articles(source: &str) -> Vec<(&str, u8)> {
 /// `三十七`. From 100 on, digits.
 fn format_numeral(number: u8) -> String {
     let digit = |value: u8| "一二三四五六七八九".chars().zip(1..).find(|(_, known)| *known == value).map(|(digit, _)| digit);
-    let (tens, ones) = (number.div_euclid(10), number.rem_euclid(10));
+    let tens = number.div_euclid(10);
+    let ones = number.rem_euclid(10);
     if tens > 9 {
         return number.to_string();
     }

@@ -185,7 +185,8 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
     match kind {
         Kind::GroupFormed => {
             let [chairs, members] = known.group.each_ref().map(|names| listed(names));
-            let (place, phone) = (or_gap(&known.place), or_gap(&known.phone));
+            let place = or_gap(&known.place);
+            let phone = or_gap(&known.phone);
             let day = known.formed.map_or_else(|| GAP.into(), |day| format!("{}年{}月{}日", day.year(), day.month(), day.day()));
             format!("业主大会筹备组已于{day}成立。组长：{chairs}；成员：{members}。联系地点：{place}；电话：{phone}。")
         }
@@ -212,7 +213,8 @@ fn matter(kind: Kind, facts: &Facts<'_, Agenda>, known: &Known) -> String {
         }
         Kind::Meeting => {
             let run_off = introduce_run_off(package, &known.first_round);
-            let (title, items) = (&package.title, items(package));
+            let title = &package.title;
+            let items = items(package);
             let repeat = known.explain_repeat(package.items.len());
             format!("{run_off}{repeat}召开业主大会“{title}”，采用书面征求意见的形式，表决下列事项。没有公告的事项不表决。\n{items}")
         }

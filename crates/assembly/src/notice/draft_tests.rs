@@ -140,7 +140,9 @@ fn the_call_for_a_by_election_says_that_it_is_one() {
     for (scope, opening) in
         [(Scope::Whole, "业主委员会委员应选 5 人。"), (Scope::Vacancies, "业主委员会委员有空缺，现在补选，应选 5 人。")]
     {
-        let (title, text, vote) = ("选举委员".into(), String::new(), CommitteeVote::Each);
+        let title = "选举委员".into();
+        let text = String::new();
+        let vote = CommitteeVote::Each;
         let item = CommitteeItem { title, text, scope, seats: 5, alternates: 0, vote, candidates: Vec::new() };
         world.package.items = vec![Item::Committee(item)];
         let call = draft(Kind::CallForCandidates, &world.facts()).unwrap();
@@ -165,8 +167,10 @@ fn candidates_of_one_name_are_called_as_on_the_ballot() {
             serde_json::json!({ "name": "张伟", "building": building, "age_band": "60-69", "resume": "教师", "plans": "修路" });
         serde_json::from_value(own).unwrap()
     };
-    let (title, candidates) = ("选举".to_owned(), vec![candidate("3栋"), candidate("5栋")]);
-    let (scope, vote) = (Scope::Whole, CommitteeVote::UpToSeats);
+    let title = "选举".to_owned();
+    let candidates = vec![candidate("3栋"), candidate("5栋")];
+    let scope = Scope::Whole;
+    let vote = CommitteeVote::UpToSeats;
     let election = CommitteeItem { title, text: String::new(), scope, seats: 5, alternates: 0, vote, candidates };
     let labels = election.labels().join("、");
     world.package.items.insert(0, Item::Committee(election));

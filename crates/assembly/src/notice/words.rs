@@ -22,7 +22,8 @@ pub(super) fn describe_counting(language: Language, package: &Agenda) -> String 
         }
     };
     for item in &package.items {
-        let (title, majority) = (item.title(), item.subject().majority());
+        let title = item.title();
+        let majority = item.subject().majority();
         text.push_str(&match (language, item, majority) {
             (Language::Chinese, AgendaItem::Committee(item), _) => {
                 format!("\n{title}：候选人得到参与表决面积过半数且人数过半数同意的，按名次当选，应选 {} 人。", item.seats)

@@ -29,7 +29,8 @@ impl<'a> Cells<'a> {
 
     /// The cells with content in the columns of a role, with their headings.
     pub(super) fn with_role(&self, field: Field, role: Role) -> impl Iterator<Item = (&'a str, &'a Cell)> {
-        let (layout, line) = (self.layout, self.line);
+        let layout = self.layout;
+        let line = self.line;
         let cells = layout
             .with_role(field, role)
             .filter_map(move |index| Some((layout.columns.get(index)?.heading.as_str(), line.cell(index)?)));

@@ -50,7 +50,8 @@ impl Copies {
         let mut copies = Self::default();
         let mut known: HashMap<Key<'_>, (&Draft, Option<&Owner>)> = HashMap::new();
         for rows in tables {
-            let (mut shared, mut repeated) = (Vec::new(), Vec::new());
+            let mut shared = Vec::new();
+            let mut repeated = Vec::new();
             let other_areas = rows.first().and_then(|draft| layouts.get(draft.at.table)).is_some_and(Layout::has_other_areas);
             for draft in rows {
                 let twin = |key| known.get(&key).filter(|(first, _)| may_be_one_unit(layouts, first, draft));

@@ -125,7 +125,8 @@ impl Note {
     }
 
     pub(super) fn headings_borrowed(name: &str, model: &str) -> Self {
-        let ([zh, en], [model_zh, model_en]) = (sheet(name), sheet(model));
+        let [zh, en] = sheet(name);
+        let [model_zh, model_en] = sheet(model);
         Self::new(
             "headings_borrowed",
             format!("{zh}里没有列名的行，按{model_zh}的列名读入。"),
@@ -142,7 +143,8 @@ impl Note {
     }
 
     pub(super) fn table_repeated(name: &str, original: &str, rows: usize) -> Self {
-        let ([zh, en], [original_zh, original_en]) = (sheet(name), sheet(original));
+        let [zh, en] = sheet(name);
+        let [original_zh, original_en] = sheet(original);
         Self::new(
             "table_repeated",
             format!("{zh}有 {rows} 行和{original_zh}重复，只算一次。"),

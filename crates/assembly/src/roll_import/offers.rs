@@ -76,7 +76,8 @@ pub struct Offer {
 
 impl Offer {
     fn new(id: impl Into<String>, kind: OfferKind, decisions: Vec<Decision>) -> Self {
-        let (id, names) = (id.into(), Vec::new());
+        let id = id.into();
+        let names = Vec::new();
         Self {
             id,
             kind,
@@ -199,7 +200,8 @@ impl Preview {
         });
         let is_read = !row.owners.is_empty() && (row.doubts.other_names.is_empty() || written_names.is_empty());
         let names = if is_read { list_names(row).join("、") } else { written_names };
-        let (unit, remarks) = (self.find_row(at)?.unit.clone(), shown(Some(Field::Remark), &row.remarks));
+        let unit = self.find_row(at)?.unit.clone();
+        let remarks = shown(Some(Field::Remark), &row.remarks);
         Some(ShownRow { unit, names, id_numbers, area: row.area, remarks })
     }
 
@@ -242,7 +244,8 @@ impl Preview {
     }
 
     fn ask_about_row(&self, wait: &Waiting) -> Option<Question> {
-        let (at, row) = (wait.at, self.open_row(wait.at)?);
+        let at = wait.at;
+        let row = self.open_row(wait.at)?;
         let confirmed = |kind| {
             let offer = Offer { names: list_names(row), ..Offer::new("confirm", kind, vec![confirm(at, wait.code)]) };
             self.may_confirm(at, wait.code).then_some(offer)
@@ -330,7 +333,8 @@ impl Preview {
                 (false, false) => "不是现在的业主",
             };
             // Beside a third row, the new owner may have a co-owner.
-            let (repeats, position) = (matches_remark && rows.len() == 2, Some(position));
+            let repeats = matches_remark && rows.len() == 2;
+            let position = Some(position);
             let offer = Offer::new(id, OfferKind::KeepRow, decisions);
             offers.push(Offer { names: list_names(row), position, matches_remark, reason, repeats, ..offer });
         }

@@ -122,7 +122,8 @@ pub fn preview_for_estate(
     used.extend(decided.list_used(&drafts));
     let unused = decided.unused(&used, &left_out, &waiting, &layouts);
     let mut corrected: Vec<Correction> = repeated;
-    let (mut taken, mut rows) = (Vec::with_capacity(drafts.len()), Vec::new());
+    let mut taken = Vec::with_capacity(drafts.len());
+    let mut rows = Vec::new();
     for mut draft in drafts {
         assume(&mut draft, &layouts);
         let is_in = draft.waits.is_empty() && !held.contains(&draft.at);
@@ -186,7 +187,8 @@ impl Preview {
 /// Shown as a correction if the file has such a column.
 fn assume(draft: &mut Draft, layouts: &[Layout]) {
     let has = |field| layouts.get(draft.at.table).is_some_and(|layout| layout.has(field));
-    let (use_column, basis_column) = (has(Field::Use), has(Field::AreaBasis));
+    let use_column = has(Field::Use);
+    let basis_column = has(Field::AreaBasis);
     if draft.purpose.is_none() {
         let purpose = draft.likely_use();
         draft.purpose = Some(purpose);
@@ -223,7 +225,8 @@ fn unknown_columns(layouts: &[Layout], decided: &DecisionsByRow<'_>) -> Vec<Wait
 
 fn holders(draft: &Draft) -> Vec<ImportedHolder> {
     // Both were assumed before, where the row does not say them.
-    let (purpose, basis) = (draft.purpose.unwrap_or(UnitUse::Residential), draft.basis.unwrap_or(AreaBasis::Contract));
+    let purpose = draft.purpose.unwrap_or(UnitUse::Residential);
+    let basis = draft.basis.unwrap_or(AreaBasis::Contract);
     let owners = draft.owners.iter();
     let rows = owners.map(|owner| ImportedHolder {
         at: draft.at,

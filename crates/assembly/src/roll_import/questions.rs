@@ -100,7 +100,9 @@ fn code_of(at: RowPosition, file: &str) -> String {
 fn row_of(code: &str) -> Option<(RowPosition, String)> {
     let code = tight(code).to_lowercase();
     let mut parts = code.strip_prefix('r')?.split('-');
-    let (table, line, mark) = (parts.next()?.parse::<usize>().ok()?, parts.next()?.parse().ok()?, parts.next()?);
+    let table = parts.next()?.parse::<usize>().ok()?;
+    let line = parts.next()?.parse().ok()?;
+    let mark = parts.next()?;
     (parts.next().is_none()).then_some((RowPosition { table: table.checked_sub(1)?, line }, mark.to_owned()))
 }
 
@@ -129,7 +131,8 @@ fn fields<'w>(reasons: &'w [&Waiting]) -> impl Iterator<Item = Field> + 'w {
 fn write(sheet: &mut Worksheet, rows: &[(&Row, &Vec<&Waiting>)], all: &[Field], file: &str) -> Result<(), XlsxError> {
     // A text stays a text, also after somebody has clicked into its cell: no formula begins from a name.
     let text = Format::new().set_num_format("@").set_quote_prefix();
-    let (heading, soft) = (text.clone().set_bold().set_text_wrap(), text.clone().set_font_color(Color::Gray));
+    let heading = text.clone().set_bold().set_text_wrap();
+    let soft = text.clone().set_font_color(Color::Gray);
     let empty = Format::new().set_num_format("@").set_background_color(Color::RGB(0x00FF_F2B3)).set_border(FormatBorder::Thin);
     sheet.set_name("请补填")?;
     sheet.write_string_with_format(0, 0, "请填黄色的格子，填好后把这份文件发回来。“编号”请不要改。", &text.clone().set_bold())?;
@@ -171,7 +174,9 @@ fn write(sheet: &mut Worksheet, rows: &[(&Row, &Vec<&Waiting>)], all: &[Field], 
 
 /// Reads the answers in a workbook that [`questions`] made, or in a text that a spreadsheet program made of it.
 pub fn answers(book: &Book, file: &str) -> Result<Vec<RowAnswer>, AnswersFault> {
-    let (mut all, mut asked, mut others) = (Vec::new(), false, false);
+    let mut all = Vec::new();
+    let mut asked = false;
+    let mut others = false;
     for sheet in &book.sheets {
         let headed = sheet.lines.iter().take(HEAD).enumerate();
         let Some((head, headings)) = headed.map(|(index, line)| (index, Headings::of(line))).find(|(_, own)| own.code.is_some())
@@ -241,7 +246,8 @@ mod tests {
 
     fn of(rows: &str) -> Preview {
         let text = format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码\n{rows}");
-        let (counting, today) = (Counting { parking_as_area: false }, jiff::civil::date(2026, 6, 1));
+        let counting = Counting { parking_as_area: false };
+        let today = jiff::civil::date(2026, 6, 1);
         preview(&read(text.as_bytes()).unwrap(), &Mapping::default(), &[], counting, today).unwrap()
     }
 

@@ -81,7 +81,8 @@ impl Reading {
         self.note(of_kind(LineKind::Example).count(), Note::examples);
         self.notes.extend(habits.hides_numbers.then(|| Note::numbers_hidden(accepts_hidden)));
         self.notes.extend(habits.decimal_comma.then(Note::decimal_comma));
-        let (mut section, mut above) = (layout.section.clone(), RowAbove::default());
+        let mut section = layout.section.clone();
+        let mut above = RowAbove::default();
         let first = lines.iter().find(|(_, kind)| matches!(kind, LineKind::Row | LineKind::Title(_)));
         let begins_divided = matches!(first, Some((_, LineKind::Title(title))) if !title.building.is_empty());
         let mut has_rows = false;

@@ -22,7 +22,8 @@ pub fn template() -> Result<Vec<u8>, XlsxError> {
 
 fn fill(sheet: &mut Worksheet) -> Result<(), XlsxError> {
     sheet.set_name("业主名册")?;
-    let (heading, text) = (Format::new().set_bold(), Format::new().set_num_format("@"));
+    let heading = Format::new().set_bold();
+    let text = Format::new().set_num_format("@");
     for (column, field) in (0_u16..).zip(Field::TEMPLATE) {
         let star = if is_required(field) { "*" } else { "" };
         let unit = if field == Field::Area { "㎡" } else { "" };

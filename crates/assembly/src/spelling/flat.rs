@@ -57,7 +57,8 @@ pub struct CountedFlats {
 impl CountedFlats {
     /// Returns whether the flat is new. `3栋501` and `3栋2单元501` can be two flats, but not under one name.
     pub fn insert(&mut self, unit: &UnitAddress, owner: &str) -> bool {
-        let (values, owner) = (list_values(unit), name::to_first_key(owner));
+        let values = list_values(unit);
+        let owner = name::to_first_key(owner);
         let whole = (owner.clone(), values.concat());
         let leave_out = |position: usize| -> String {
             values.iter().enumerate().filter(|(other, _)| *other != position).map(|(_, value)| value.as_str()).collect()

@@ -54,7 +54,9 @@ fn read_numbering(room: &str) -> Option<Numbering> {
 
 /// The floors of the rooms of one stair.
 fn read_stair(rooms: &[Option<Numbering>]) -> Vec<Option<u16>> {
-    let (mut hundreds, mut highest_first, mut highest_second) = (Vec::new(), 0, 0);
+    let mut hundreds = Vec::new();
+    let mut highest_first = 0;
+    let mut highest_second = 0;
     for numbering in rooms.iter().flatten() {
         match *numbering {
             Numbering::FourDigits(floor) => hundreds.push(floor),

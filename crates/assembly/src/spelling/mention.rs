@@ -146,7 +146,8 @@ impl Person {
     /// The details in a text, with their bytes, in the order of the text. They can overlap.
     pub fn find_in(&self, text: &str) -> Vec<(Detail, Range<usize>)> {
         // For each character of the folded text, its byte there and its byte in `text`.
-        let (mut folded, mut offsets) = (String::new(), Vec::new());
+        let mut folded = String::new();
+        let mut offsets = Vec::new();
         for (at, character) in list_folded(text) {
             // A full stop would become a decimal point.
             let is_full_stop = text.get(at..).is_some_and(|rest| rest.starts_with('。'));
@@ -163,7 +164,8 @@ impl Person {
 
     /// The text with `***` in the place of each detail.
     pub fn hide_in(&self, text: &str) -> String {
-        let (mut hidden, mut done) = (String::with_capacity(text.len()), 0);
+        let mut hidden = String::with_capacity(text.len());
+        let mut done = 0;
         for (_, span) in self.find_in(text) {
             hidden.push_str(text.get(done..span.start).unwrap_or_default());
             if span.start > done || hidden.is_empty() {

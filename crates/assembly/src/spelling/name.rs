@@ -73,7 +73,8 @@ pub fn find_several(typed: &str, names: &[String]) -> Vec<usize> {
 /// `鲁大为宋美琴`. All of it has to be names of the flat, because 王小 is also the beginning of 王小明.
 #[cfg(feature = "service")]
 fn split_joined(key: &str, names: &[String]) -> Option<Vec<usize>> {
-    let (mut rest, mut found) = (key, Vec::new());
+    let mut rest = key;
+    let mut found = Vec::new();
     while !rest.is_empty() {
         let starts = [rest, rest.trim_start_matches(CONJUNCTIONS), rest.trim_start_matches("and")];
         let rests =

@@ -51,7 +51,8 @@ pub(super) fn arabic(text: &str) -> Option<String> {
     if text.chars().all(|character| digit(character).is_some()) {
         return Some(text.chars().filter_map(digit).map(|digit| digit.to_string()).collect());
     }
-    let (mut sum, mut last) = (0_usize, None);
+    let mut sum = 0_usize;
+    let mut last = None;
     for character in text.chars() {
         match (digit(character), character) {
             (Some(0), _) => {}

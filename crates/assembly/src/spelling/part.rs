@@ -56,7 +56,8 @@ pub(crate) fn split(text: &str) -> Option<(String, String)> {
     let text = tight(text);
     let text_before = |end: &&str| text.rfind(end)?.checked_add(end.len());
     let (front, rest) = text.split_at_checked(ENDS.iter().filter_map(text_before).max()?)?;
-    let (part, rest) = (at_end(front), rest.trim_start_matches(['-', '·', ')', '第']));
+    let part = at_end(front);
+    let rest = rest.trim_start_matches(['-', '·', ')', '第']);
     (!part.is_empty() && rest.starts_with(place::is_numeral)).then(|| (part, rest.to_owned()))
 }
 

@@ -145,7 +145,8 @@ pub(super) fn is_same_number(one: &str, other: &str) -> bool {
 
 /// The longest number that begins with the first group, and how many groups it takes.
 fn take_number(text: &str, groups: &[Group], known: &[String]) -> Option<(usize, FoundNumber)> {
-    let (mut digits, mut longest) = (String::new(), None);
+    let mut digits = String::new();
+    let mut longest = None;
     for (count, group) in (1..).zip(groups) {
         digits.push_str(&group.digits);
         if count > 1 && digits.len() > MAX_DIGITS {
@@ -153,7 +154,8 @@ fn take_number(text: &str, groups: &[Group], known: &[String]) -> Option<(usize,
         }
         let taken = groups.get(..count)?;
         let span = span_of(taken);
-        let (front, behind) = (text.get(..span.start)?, text.get(span.end..)?);
+        let front = text.get(..span.start)?;
+        let behind = text.get(span.end..)?;
         let is_known = digits.len() >= LOCAL_DIGITS && known.iter().any(|number| number.ends_with(&digits));
         if is_known || is_number(taken, &digits, (front, behind)) {
             let has_open_bracket = text.get(span.clone())?.split('(').next().is_some_and(|first| first.contains(')'));
@@ -171,7 +173,8 @@ pub(super) fn find_numbers(text: &str, known: &[String]) -> Vec<FoundNumber> {
         let signs = gap(text, left, right).replace(' ', "");
         signs.chars().count() <= 3 && !signs.contains(|sign: char| sign.is_alphanumeric() || sign == ':' || sign == '%')
     };
-    let (groups, mut found) = (list_groups(text), Vec::new());
+    let groups = list_groups(text);
+    let mut found = Vec::new();
     for mut rest in groups.chunk_by(is_linked) {
         while !rest.is_empty() {
             let (count, number) = take_number(text, rest, known).unzip();

@@ -77,7 +77,8 @@ pub(crate) fn building(text: &str) -> String {
 pub(crate) fn building_and_stair(text: &str) -> Option<[String; 2]> {
     let text = tight(text).to_uppercase();
     let (front, rest) = ["号楼", "栋", "幢", "座", "#"].iter().find_map(|mark| text.split_once(mark))?;
-    let (building_text, stair_text) = (format!("{front}栋"), rest.trim_start_matches(['楼', '-']));
+    let building_text = format!("{front}栋");
+    let stair_text = rest.trim_start_matches(['楼', '-']);
     let [building, stair] = [building(&building_text), stair(stair_text)];
     (stair_text.ends_with("单元") && is_number(&building) && is_number(&stair)).then_some([building, stair])
 }

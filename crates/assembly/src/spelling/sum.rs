@@ -55,7 +55,8 @@ fn list_clauses(text: &str) -> Vec<String> {
 
 /// Each sum in a clause, or `None` in the place of one that is in doubt.
 fn list_sums(clause: &str) -> Vec<Option<u64>> {
-    let (mut sums, mut rest) = (Vec::new(), clause);
+    let mut sums = Vec::new();
+    let mut rest = clause;
     while let Some((front, start)) = rest.find(is_figure).and_then(|at| rest.split_at_checked(at)) {
         let behind = start.trim_start_matches(|next| is_figure(next) || ".,w多余几".contains(next));
         let figure = start.strip_suffix(behind).unwrap_or(start).trim_end_matches(['.', ',']);

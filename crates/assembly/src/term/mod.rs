@@ -323,7 +323,8 @@ impl Term {
     pub fn keep_undone_seat(&mut self, event: &Event, today: Date) {
         let since = event.posted_on.unwrap_or(event.day).max(event.day);
         if let Some(member) = self.find_member(&event.member).filter(|_| since < today) {
-            let (id, name) = (member.id.clone(), member.name.clone());
+            let id = member.id.clone();
+            let name = member.name.clone();
             self.undone_seats.push(Member { id, name, seated_on: Some(since), left_on: Some(today), ..Member::default() });
         }
     }
@@ -402,7 +403,8 @@ impl Term {
         if event.poll.is_some() || members_newest.is_some_and(|newest| newest.id != id) {
             return Err(TermFault::EventStands);
         }
-        let (has_vacancy, has_director) = (self.count_vacancies() > 0, self.director().is_some());
+        let has_vacancy = self.count_vacancies() > 0;
+        let has_director = self.director().is_some();
         let member = self.find_member_mut(&event.member).ok_or(TermFault::NotSitting)?;
         if event.kind.is_departure() {
             if member.seated_on.is_some() && !has_vacancy {

@@ -22,8 +22,10 @@ fn list_members(term: &Term) -> String {
 }
 
 pub fn describe_members(term: &Term) -> (String, String) {
-    let (from, until) = (spoken(term.starts_on), spoken(term.ends_on));
-    let (seats, sitting) = (term.seats, term.sitting().count());
+    let from = spoken(term.starts_on);
+    let until = spoken(term.ends_on);
+    let seats = term.seats;
+    let sitting = term.sitting().count();
     let vacancy = if sitting < usize::from(seats) { format!("，现有 {sitting} 名") } else { String::new() };
     let text =
         format!("本届业主委员会任期自{from}至{until}，设委员 {seats} 名{vacancy}。成员和分工如下。\n{}", list_members(term));
@@ -45,7 +47,8 @@ fn describe_change(name: &str, event: &Event) -> String {
 
 /// The notice of an event that `term` already includes.
 pub fn describe_event(term: &Term, law: &Law, name: &str, event: &Event, today: Date) -> (String, String) {
-    let (sitting, seats) = (term.sitting().count(), term.seats);
+    let sitting = term.sitting().count();
+    let seats = term.seats;
     let shortage = if term.has_too_few(law) { "在任委员人数不足，需要重新选举业主委员会。" } else { "" };
     let change = describe_change(name, event);
     // The notice of a meeting in between names the members as they were.
@@ -62,7 +65,8 @@ fn find_name<'t>(term: &'t Term, id: &str) -> &'t str {
 
 fn describe_settings(term: &Term, settings: &Settings) -> String {
     let period = |from, until| format!("{}至{}", spoken(from), spoken(until));
-    let (old, new) = (period(term.starts_on, term.ends_on), period(settings.starts_on, settings.ends_on));
+    let old = period(term.starts_on, term.ends_on);
+    let new = period(settings.starts_on, settings.ends_on);
     let dates = if old == new { format!("任期不变：{old}。") } else { format!("任期由{old}，改为{new}。") };
     let director = settings.director.as_deref().map_or("空缺", |id| find_name(term, id));
     let deputies: Vec<&str> = settings.deputies.iter().map(|id| find_name(term, id)).collect();

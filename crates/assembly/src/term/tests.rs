@@ -36,7 +36,8 @@ fn open_duties(term: &Term, today: Date) -> Vec<Duty> {
 
 #[test]
 fn months_end_on_the_same_day_or_the_last() {
-    let (term, law) = (term(), find_law("jilin-changchun").unwrap());
+    let term = term();
+    let law = find_law("jilin-changchun").unwrap();
     assert_eq!(term.ends_on, date(2032, 5, 31));
     assert!(!term.is_renewal_due(law, date(2032, 2, 28)) && term.is_renewal_due(law, date(2032, 2, 29)));
     assert!(!term.has_ended(date(2032, 5, 31)) && term.has_ended(date(2032, 6, 1)));
@@ -46,7 +47,8 @@ fn months_end_on_the_same_day_or_the_last() {
 
 #[test]
 fn three_of_seven_are_too_few_and_four_are_not() {
-    let (mut term, day) = (term(), date(2028, 1, 10));
+    let mut term = term();
+    let day = date(2028, 1, 10);
     assert_eq!(open_duties(&term, day), [Duty::BeginRenewal]);
     for member in ["m4", "m5", "m6"] {
         apply(&mut term, EventKind::Resigned, member, day).unwrap();
@@ -59,7 +61,8 @@ fn three_of_seven_are_too_few_and_four_are_not() {
 
 #[test]
 fn alternates_step_in_by_rank_and_only_into_an_empty_seat() {
-    let (mut term, day) = (term(), date(2028, 1, 10));
+    let mut term = term();
+    let day = date(2028, 1, 10);
     assert_eq!(apply(&mut term, EventKind::SteppedIn, "m7", day), Err(TermFault::NoVacancy));
     assert_eq!(apply(&mut term, EventKind::Recalled, "m7", day), Err(TermFault::NotSitting));
     assert_eq!(apply(&mut term, EventKind::SoldFlat, "m1", date(2027, 5, 30)), Err(TermFault::Day));

@@ -65,13 +65,17 @@ impl Points {
     /// The points of the whole curve with these encodings, canonical or not (section 5.1.3). The error is the first lane without a point.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn decode(encodings: &[Bytes; 8]) -> Result<Self, u32> {
-        let (zero, one, y) = (Field::of(0), Field::of(1), Field::from_bytes(encodings.each_ref()));
+        let zero = Field::of(0);
+        let one = Field::of(1);
+        let y = Field::from_bytes(encodings.each_ref());
         let y2 = y.square();
-        let (u, v) = (y2.minus(&one), y2.times(&Field::from_bytes([&D; 8])).plus(&one));
+        let u = y2.minus(&one);
+        let v = y2.times(&Field::from_bytes([&D; 8])).plus(&one);
         let v3 = v.square().times(&v);
         let x = u.times(&v3).times(&u.times(&v3.square().times(&v)).root_power());
         let vx2 = v.times(&x.square());
-        let (is_root, needs_factor) = (vx2.equals(&u), vx2.equals(&zero.minus(&u)));
+        let is_root = vx2.equals(&u);
+        let needs_factor = vx2.equals(&zero.minus(&u));
         if is_root | needs_factor != Mask::MAX {
             return Err((is_root | needs_factor).trailing_ones());
         }
@@ -115,9 +119,14 @@ impl Points {
     /// Section 5.1.4, with its letters.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn add(&mut self, [y_plus_x, y_minus_x, two_z, two_dt]: &Summands) {
-        let (a, b) = (&self.y.minus(&self.x).times(y_minus_x), &self.y.plus(&self.x).times(y_plus_x));
-        let (c, d) = (&self.t.times(two_dt), &self.z.times(two_z));
-        let (e, f, g, h) = (&b.minus(a), &d.minus(c), &d.plus(c), &b.plus(a));
+        let a = &self.y.minus(&self.x).times(y_minus_x);
+        let b = &self.y.plus(&self.x).times(y_plus_x);
+        let c = &self.t.times(two_dt);
+        let d = &self.z.times(two_z);
+        let e = &b.minus(a);
+        let f = &d.minus(c);
+        let g = &d.plus(c);
+        let h = &b.plus(a);
         self.x.set_product(e, f);
         self.y.set_product(g, h);
         self.z.set_product(f, g);
@@ -128,9 +137,13 @@ impl Points {
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn double(&mut self, count: u8) {
         for left in (0..count).rev() {
-            let (a, b, z2) = (&self.x.square(), &self.y.square(), &self.z.square());
-            let (h, g) = (&a.plus(b), &a.minus(b));
-            let (e, f) = (&h.minus(&self.x.plus(&self.y).square()), &z2.plus(z2).plus(g));
+            let a = &self.x.square();
+            let b = &self.y.square();
+            let z2 = &self.z.square();
+            let h = &a.plus(b);
+            let g = &a.minus(b);
+            let e = &h.minus(&self.x.plus(&self.y).square());
+            let f = &z2.plus(z2).plus(g);
             self.x.set_product(e, f);
             self.y.set_product(g, h);
             self.z.set_product(f, g);
@@ -164,7 +177,10 @@ pub(super) fn load_fields([a, b, c, d, e, f, g, h]: [&Coordinates; 8]) -> [Field
 /// The reverse of [`load_fields`].
 #[target_feature(enable = "avx512ifma,avx512dq")]
 pub(super) fn store_fields([a, b, c, d]: [&Field; 4]) -> [Coordinates; 8] {
-    let (a, b, c, d) = (a.to_bytes(), b.to_bytes(), c.to_bytes(), d.to_bytes());
+    let a = a.to_bytes();
+    let b = b.to_bytes();
+    let c = c.to_bytes();
+    let d = d.to_bytes();
     macro_rules! lanes {
         ($($lane:literal)+) => {
             [$([a[$lane], b[$lane], c[$lane], d[$lane]]),+]

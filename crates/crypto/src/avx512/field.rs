@@ -39,7 +39,8 @@ macro_rules! each_limb {
 /// A sum of products of limbs: the sum of their low 52 bits, and that of their high 52 bits.
 macro_rules! products {
     ($($a:ident $b:ident),+) => {{
-        let (mut low, mut high) = (splat(0), splat(0));
+        let mut low = splat(0);
+        let mut high = splat(0);
         $((low, high) = (add_low(low, $a, $b), add_high(high, $a, $b));)+
         (low, high)
     }};
@@ -65,7 +66,8 @@ macro_rules! sum_columns {
 /// The product of two fields, column by column.
 macro_rules! multiply {
     ($a:expr, $b:expr) => {{
-        let ([a0, a1, a2, a3, a4], [b0, b1, b2, b3, b4]) = ($a.0, $b.0);
+        let [a0, a1, a2, a3, a4] = $a.0;
+        let [b0, b1, b2, b3, b4] = $b.0;
         sum_columns!([
             products!(a0 b0),
             products!(a0 b1, a1 b0),
@@ -174,7 +176,8 @@ impl Field {
     /// Each lane from the entry with that lane's index.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     pub(super) fn look_up(entries: &[Self; 9], indexes: Vector) -> Self {
-        let (mut found, mut index) = (Self::of(0), splat(0));
+        let mut found = Self::of(0);
+        let mut index = splat(0);
         for entry in entries {
             found = found.replace(_mm512_cmpeq_epi64_mask(indexes, index), entry);
             index = add(index, splat(1));
@@ -304,7 +307,8 @@ fn store_words(words: [Vector; 4]) -> [Bytes; 8] {
 #[inline]
 #[target_feature(enable = "avx512ifma,avx512dq")]
 fn deal([a, b, c, d]: [Vector; 4]) -> [Vector; 4] {
-    let (even, odd) = (_mm512_setr_epi64(0, 2, 4, 6, 8, 10, 12, 14), _mm512_setr_epi64(1, 3, 5, 7, 9, 11, 13, 15));
+    let even = _mm512_setr_epi64(0, 2, 4, 6, 8, 10, 12, 14);
+    let odd = _mm512_setr_epi64(1, 3, 5, 7, 9, 11, 13, 15);
     [pick(a, even, b), pick(c, even, d), pick(a, odd, b), pick(c, odd, d)]
 }
 

@@ -124,8 +124,10 @@ kernel! {
         // The library gives coordinates only as encodings.
         let [alphas, betas, bases] = [alphas, betas, vec![&Point::generator(), &y.point()]].map(|all| Encoding::of_all(&all));
         let [generator, key] = FixedBase::of_two(Points::decode(&group_encodings(&bases).next()?).ok()?);
-        let (mut alpha, mut beta) = (SharedPoints::new(), SharedPoints::new());
-        let (mut commitments, mut rounds) = (Vec::new(), Vec::new());
+        let mut alpha = SharedPoints::new();
+        let mut beta = SharedPoints::new();
+        let mut commitments = Vec::new();
+        let mut rounds = Vec::new();
         for (lanes, (alphas, betas)) in lanes.chunks(8).zip(group_encodings(&alphas).zip(group_encodings(&betas))) {
             alpha.fill(Points::decode(&alphas).ok()?);
             beta.fill(Points::decode(&betas).ok()?);
@@ -134,7 +136,8 @@ kernel! {
                 let scalars = |pick: fn(&Branch<'_>) -> Scalar| {
                     round.map(|lane| lane.map_or([0; 32], |(_, branch)| *pick(branch).as_bytes()))
                 };
-                let (c, t) = (scalars(|branch| branch.proof.challenge), scalars(|branch| branch.proof.response));
+                let c = scalars(|branch| branch.proof.challenge);
+                let t = scalars(|branch| branch.proof.response);
                 let shift = scalars(|branch| -(branch.proof.challenge * Scalar::from(branch.value)));
                 // A = t·G + c·alpha, and B = t·y + c·(beta − value·G).
                 commitments.push(alpha.combine(&c, &[(&generator, t)])?);

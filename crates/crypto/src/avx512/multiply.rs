@@ -11,7 +11,8 @@ use super::field::{Bytes, Field, load_words};
 /// Adds `half` to each byte of `scalar`, with carries. Taking half the base off each digit of the result gives the scalar's signed digits.
 /// A scalar is below 2^253, so the sum fits.
 fn add_halves(scalar: &Bytes, half: u8) -> Bytes {
-    let (mut sum, halves) = (*scalar, u128::from_le_bytes([half; 16]));
+    let mut sum = *scalar;
+    let halves = u128::from_le_bytes([half; 16]);
     if let ([low, high], _) = sum.as_chunks_mut() {
         let (lower, carry) = u128::from_le_bytes(*low).overflowing_add(halves);
         *high = u128::from_le_bytes(*high).wrapping_add(halves).wrapping_add(carry.into()).to_le_bytes();
@@ -46,7 +47,8 @@ impl Multiples {
 
     #[target_feature(enable = "avx512ifma,avx512dq")]
     fn fill(&mut self, points: &Points) {
-        let (once, mut multiple) = (points.prepare(), *points);
+        let once = points.prepare();
+        let mut multiple = *points;
         for factor in 1..=8 {
             if factor > 1 {
                 multiple.add(&once);
@@ -62,7 +64,8 @@ impl Multiples {
     /// Adds to each lane of `sum` its digit times its point.
     #[target_feature(enable = "avx512ifma,avx512dq")]
     fn add_to(&self, sum: &mut Points, digits: Vector) {
-        let ([a, b, c, d], size) = (&self.0, _mm512_abs_epi64(digits));
+        let [a, b, c, d] = &self.0;
+        let size = _mm512_abs_epi64(digits);
         let find = |table| Field::look_up(table, size);
         let mut summands = [find(a), find(b), find(c), find(d)];
         negate(&mut summands, _mm512_cmplt_epi64_mask(digits, splat(0)));
@@ -124,7 +127,8 @@ impl FixedBase {
             points.double(doublings);
             starts.iter_mut().zip(points.store()).for_each(|(start, point)| *start = point);
         }
-        let (once, mut multiple) = (Points::load(&starts).prepare(), Points::identity());
+        let once = Points::load(&starts).prepare();
+        let mut multiple = Points::identity();
         let mut tables: [Vec<Coordinates>; 8] = std::array::from_fn(|_| Vec::with_capacity(129));
         for _ in 0..=128 {
             let summands = store_fields(multiple.prepare().each_ref());
@@ -139,7 +143,8 @@ impl FixedBase {
     #[target_feature(enable = "avx512ifma,avx512dq")]
     fn add_to(&self, sum: &mut Points, factors: &[Bytes; 8], place: usize) -> Option<()> {
         for (table, index) in self.0.iter().zip((place..32).step_by(8)) {
-            let (mut entries, mut negative) = ([&[[0; 32]; 4]; 8], 0);
+            let mut entries = [&[[0; 32]; 4]; 8];
+            let mut negative = 0;
             for (entry, factor) in entries.iter_mut().zip(factors).rev() {
                 let byte = *factor.get(index)?;
                 *entry = table.get(usize::from(byte.abs_diff(128)))?;

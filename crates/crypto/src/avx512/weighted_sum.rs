@@ -61,10 +61,12 @@ fn sum_lanes(lanes: &[Lane<'_>; 8]) -> Points {
     let nothing = store_fields(Points::identity().prepare().each_ref())[0];
     // At index f − 1, the sum of the summands whose factor is f or more.
     let mut partial_sums = vec![Points::identity(); 255];
-    let (mut running, mut factors_before) = (Points::identity(), [0; 8]);
+    let mut running = Points::identity();
+    let mut factors_before = [0; 8];
     // In the step after its last summand a lane has the factor 0, and so gives the rest of its partial sums.
     for step in 0..=lanes.iter().map(Vec::len).max().unwrap_or(0) {
-        let (mut summands, mut mask) = ([&nothing; 8], 1);
+        let mut summands = [&nothing; 8];
+        let mut mask = 1;
         for ((lane, before), summand) in lanes.iter().zip(&mut factors_before).zip(&mut summands) {
             let (factor, next) = lane.get(step).copied().unwrap_or((0, &nothing));
             if factor < *before {

@@ -21,7 +21,9 @@ fn rewrite(bytes: &[u8]) -> Vec<u8> {
         assert_eq!(entry.faults, []);
         let Content { digest, payload, .. } = entry.content.unwrap();
         if let Payload::Setup { election, trustees, credentials } = payload {
-            let (election, trustees, credentials) = (election.unwrap(), trustees.unwrap(), credentials.unwrap());
+            let election = election.unwrap();
+            let trustees = trustees.unwrap();
+            let credentials = credentials.unwrap();
             let setup = SetupFiles { election: &election, trustees: &trustees, credentials: &credentials };
             assert!(writer.is_none());
             writer = Some(Writer::create(Vec::new(), time, setup).unwrap());

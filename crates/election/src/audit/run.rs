@@ -60,8 +60,10 @@ pub(crate) fn audit_pair<P: Read + Send, A: Read + Send>(
     area: A,
     progress: &mut dyn FnMut(Progress),
 ) -> [AuditedArchive; 2] {
-    let (mut people_reader, mut area_reader) = (Reader::new(people), Reader::new(area));
-    let (mut people, mut area) = (Audit::default(), Audit::default());
+    let mut people_reader = Reader::new(people);
+    let mut area_reader = Reader::new(area);
+    let mut people = Audit::default();
+    let mut area = Audit::default();
     let mut chunks = (read_chunk(&mut people_reader), read_chunk(&mut area_reader));
     while !chunks.0.is_empty() || !chunks.1.is_empty() {
         let read = || rayon::join(|| read_chunk(&mut people_reader), || read_chunk(&mut area_reader));
@@ -93,7 +95,8 @@ fn known(looked: &[ExaminedEntry]) -> Known<'_> {
 
 /// The next entries: a chunk of ballots, or everything up to and with a Setup, which ballots cannot be checked without.
 fn read_chunk<R: Read>(reader: &mut Reader<R>) -> Vec<Entry> {
-    let (mut entries, mut bytes) = (Vec::new(), 0_usize);
+    let mut entries = Vec::new();
+    let mut bytes = 0_usize;
     for entry in reader {
         let kind = entry.content.as_ref().map(|content| content.event.kind);
         bytes = bytes.saturating_add(entry.content.as_ref().map_or(0, |content| payload_bytes(&content.payload)));
@@ -209,7 +212,8 @@ impl Audit {
     fn look(&self, chunk: Vec<Entry>, known: &Known<'_>) -> Vec<ExaminedEntry> {
         let mut looked: Vec<_> = chunk.into_iter().map(|entry| ExaminedEntry { entry, ballot: None }).collect();
         let Some(Setup { election: Some(election), credentials, .. }) = &self.setup else { return looked };
-        let (mut open, mut verdicts) = (Vec::new(), Vec::new());
+        let mut open = Vec::new();
+        let mut verdicts = Vec::new();
         for ExaminedEntry { entry, ballot } in &mut looked {
             let Some(Content { payload: Payload::Ballot(Some(bytes)), event, .. }) = &entry.content else { continue };
             // A payload that was found by its name only may have another content, which is a fault. So a known result is used

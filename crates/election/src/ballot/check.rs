@@ -132,9 +132,11 @@ pub(super) fn hide(ballot: &Ballot) -> Result<(), BallotFault> {
 
 /// For each ballot, the place of its first false proof, if it has one.
 fn check_proofs(arithmetic: impl Arithmetic, election: &Election, ballots: &[&DecodedBallot]) -> Vec<Result<(), Place>> {
-    let (mut branches, mut claimed) = (Vec::new(), Vec::with_capacity(ballots.len()));
+    let mut branches = Vec::new();
+    let mut claimed = Vec::with_capacity(ballots.len());
     for DecodedBallot { ballot, points, .. } in ballots {
-        let (claims, before) = (claims::of_ballot(election, ballot, &encode_sums(points)), branches.len());
+        let claims = claims::of_ballot(election, ballot, &encode_sums(points));
+        let before = branches.len();
         branches.extend(claims.iter().flat_map(|claim| list_branches(claim, points)));
         claimed.push((claims, before.saturating_mul(2)..branches.len().saturating_mul(2)));
     }

@@ -289,14 +289,17 @@ fn stage<A: Arithmetic>(
     let points = arithmetic.decode_times_eight(&hints).map_err(HintsFault::Point)?;
 
     // Deal the points out, question by question: ciphertexts first, then commitments.
-    let (mut points, mut hints) = (points.as_slice(), hints.as_slice());
+    let mut points = points.as_slice();
+    let mut hints = hints.as_slice();
     let mut answers = Vec::with_capacity(ballot.answers.len());
     let mut commitments = Vec::with_capacity(expected);
     for (answer, asked) in ballot.answers.iter().zip(&election.parameters().questions) {
-        let (all, of_choices) = (..hints_of_answer(answer), ..answer.choices.len().saturating_mul(2));
+        let all = ..hints_of_answer(answer);
+        let of_choices = ..answer.choices.len().saturating_mul(2);
         let (mut points, mut hints) = points.split_off(all).zip(hints.split_off(all)).ok_or(HintsFault::Proofs)?;
         let (choices, eighths) = points.split_off(of_choices).zip(hints.split_off(of_choices)).ok_or(HintsFault::Proofs)?;
-        let (choices, eighths) = (choices.as_chunks().0.to_vec(), eighths.as_chunks().0.to_vec());
+        let choices = choices.as_chunks().0.to_vec();
+        let eighths = eighths.as_chunks().0.to_vec();
         answers.push(PreparedAnswer { choices, eighths, first_answer: usize::from(asked.allows_blank()) });
         commitments.extend_from_slice(points);
     }
@@ -383,7 +386,8 @@ fn equations_hold<A: Arithmetic, R: CryptoRng + ?Sized>(arithmetic: A, ballots: 
             let Proof { challenge: c, response: t } = *proof;
             let [weight_a, weight_b] = [Scalar::random_128(rng), Scalar::random_128(rng)];
             terms.extend([(weight_a, a), (weight_b, b)]);
-            let (weight_a_c, weight_b_c) = (weight_a * c, weight_b * c);
+            let weight_a_c = weight_a * c;
+            let weight_b_c = weight_b * c;
             of_generator = of_generator + weight_a * t;
             if branch.value != 0 {
                 of_generator = of_generator - weight_b_c * Scalar::from(branch.value);

@@ -121,7 +121,8 @@ impl<'e> Sealer<'e> {
     /// must be fresh at every sealing ([`Seed`] says why) and is consumed.
     pub fn seal(&self, credential: &Point, selections: &[Selection], seed: Seed) -> Result<SealedBallot, SealFault> {
         let parameters = self.election.parameters();
-        let (found, expected) = (selections.len(), parameters.questions.len());
+        let found = selections.len();
+        let expected = parameters.questions.len();
         if found != expected {
             return Err(SealFault::QuestionCount { found, expected });
         }
@@ -196,7 +197,8 @@ fn plaintext(question: usize, asked: &Question, selection: &Selection) -> Result
         Selection::Blank if !asked.allows_blank() => return Err(SealFault::BlankNotAllowed { question }),
         Selection::Blank => numbers.extend(asked.answers.iter().map(|_| 0)),
         Selection::Answers(marks) => {
-            let (found, expected) = (marks.len(), asked.answers.len());
+            let found = marks.len();
+            let expected = asked.answers.len();
             if found != expected {
                 return Err(SealFault::AnswerCount { question, found, expected });
             }

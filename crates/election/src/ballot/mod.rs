@@ -247,12 +247,14 @@ fn check_shape(election: &Election, ballot: &Ballot) -> Result<(), BallotFault> 
     if ballot.election_hash != election.phi() {
         return Err(BallotFault::OtherFingerprint);
     }
-    let (found, expected) = (ballot.answers.len(), parameters.questions.len());
+    let found = ballot.answers.len();
+    let expected = parameters.questions.len();
     if found != expected {
         return Err(BallotFault::AnswerCount { found, expected });
     }
     for (question, (answer, asked)) in ballot.answers.iter().zip(&parameters.questions).enumerate() {
-        let (found, expected) = (answer.choices.len(), asked.ciphertexts());
+        let found = answer.choices.len();
+        let expected = asked.ciphertexts();
         if found != expected {
             return Err(BallotFault::ChoiceCount { question, found, expected });
         }

@@ -159,7 +159,8 @@ impl From<OutcomeFault> for Refusal {
 impl Totals<'_> {
     /// The electronic and paper totals of one question; `None` if a result or the sheet has another shape.
     fn answers(&self, question: usize, asked: &Question) -> Option<Answers> {
-        let (people, area) = (self.people.result.get(question)?, self.area.result.get(question)?);
+        let people = self.people.result.get(question)?;
+        let area = self.area.result.get(question)?;
         if people.len() != asked.ciphertexts() || area.len() != asked.ciphertexts() {
             return None;
         }
@@ -235,7 +236,8 @@ fn check_sums(answers: &Answers) -> Result<(), OutcomeFault> {
 }
 
 fn turnout(answers: &Answers) -> Result<TurnoutByChannel, Refusal> {
-    let (electronic, paper) = (answers.electronic, answers.paper);
+    let electronic = answers.electronic;
+    let paper = answers.paper;
     Ok(TurnoutByChannel { electronic, paper, both: electronic.with_paper(paper)? })
 }
 
@@ -265,7 +267,8 @@ fn choose(item: &CountedChoice, answers: &Answers, blank: BlankBallots) -> Resul
     check_sums(answers)?;
     let options = item.answers.iter().zip(&answers.options).map(|(name, votes)| option(name, *votes));
     let options = options.collect::<Result<Vec<_>, _>>()?;
-    let (turnout, majority) = (turnout(answers)?, item.subject.majority());
+    let turnout = turnout(answers)?;
+    let majority = item.subject.majority();
     let votes: Vec<Weight> = options.iter().map(|option| option.both).collect();
     let Choice { readings, .. } = Choice::decide(majority, item.run_off, turnout.both, &votes, blank)?;
     let named: Vec<(&str, Weight)> = item.answers.iter().map(String::as_str).zip(votes).collect();

@@ -195,7 +195,8 @@ fn who_took_part_by_which_way() {
     assert_eq!(Participation::of(&history(), &replaced, &areas()), Ok(participation));
 
     let refused = |change: &dyn Fn(&mut History, &mut Vec<Line>)| {
-        let (mut history, mut lines) = (history(), lines());
+        let mut history = history();
+        let mut lines = lines();
         change(&mut history, &mut lines);
         Participation::of(&history, &lines, &areas()).unwrap_err()
     };

@@ -76,7 +76,9 @@ impl Participation {
             add(Channel::Paper, weight)?;
         }
         let sum = |channel| by_channel.get(&channel).copied().unwrap_or_default();
-        let (electronic, paper, assisted) = (sum(Channel::Electronic), sum(Channel::Paper), sum(Channel::Assisted));
+        let electronic = sum(Channel::Electronic);
+        let paper = sum(Channel::Paper);
+        let assisted = sum(Channel::Assisted);
         let entitled = area.entries().iter().map(|entry| Weight { people: 1, area: entry.weight });
         Ok(Self {
             entitled: Weight::sum(entitled).ok_or(TurnoutFault::TooLarge)?,

@@ -119,7 +119,8 @@ fn compare_receipt(receipt: &LineReceipt, list: &CheckedList) -> Outcome {
 }
 
 fn compare_checkpoint(head: &BoardHead, board: &CheckedBoard, made_at: i64) -> Outcome {
-    let (leaves, size) = (&board.leaves, usize::try_from(head.tree.size).unwrap_or(usize::MAX));
+    let leaves = &board.leaves;
+    let size = usize::try_from(head.tree.size).unwrap_or(usize::MAX);
     let explains = |(position, leaf): (usize, &BoardLeaf)| {
         let BoardLeaf::Restore { at, next } = *leaf else { return false };
         let is_skipped =

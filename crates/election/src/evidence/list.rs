@@ -191,7 +191,8 @@ impl LineReceipt {
 impl fmt::Display for LineReceipt {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { list, opening, number, hash, recorded_at } = self;
-        let (opening, hash) = (STANDARD.encode(opening.0), STANDARD.encode(hash.0));
+        let opening = STANDARD.encode(opening.0);
+        let hash = STANDARD.encode(hash.0);
         writeln!(f, "{RECEIPT_FORMAT}\n{list}\n{opening}\n{number}\n{hash}\n{recorded_at}")
     }
 }

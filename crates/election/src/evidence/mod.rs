@@ -79,7 +79,8 @@ fn parse_base64_digest(text: &str) -> Option<Digest> {
 
 /// Reads canonical JSON without negative numbers. The types are signed, because the service's times and numbers are.
 fn parse_json<T: Serialize + DeserializeOwned>(bytes: &[u8]) -> Option<T> {
-    let (mut is_in_string, mut is_escaped) = (false, false);
+    let mut is_in_string = false;
+    let mut is_escaped = false;
     for byte in bytes {
         match byte {
             _ if is_escaped => is_escaped = false,

@@ -30,7 +30,8 @@ pub struct VoterIndex {
 impl VoterIndex {
     /// `voters` gives the key and the flats of each.
     pub fn new<'v>(has_roll: bool, voters: impl Iterator<Item = (&'v str, &'v [UnitAddress])>) -> Self {
-        let (mut position_by_key, mut position_by_unit) = (HashMap::new(), HashMap::new());
+        let mut position_by_key = HashMap::new();
+        let mut position_by_unit = HashMap::new();
         for (position, (key, units)) in voters.enumerate() {
             position_by_key.insert(key.to_owned(), position);
             position_by_unit.extend(units.iter().map(|unit| (unit.clone(), position)));

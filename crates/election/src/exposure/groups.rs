@@ -63,9 +63,12 @@ impl Voters {
         let mut areas = areas.to_vec();
         areas.sort_unstable();
         let smallest = areas.first().copied().unwrap_or_default();
-        let (mut classes, mut least, mut sum) = (Vec::<Class>::new(), vec![0], 0_u64);
+        let mut classes = Vec::<Class>::new();
+        let mut least = vec![0];
+        let mut sum = 0_u64;
         for (below, area) in areas.into_iter().enumerate() {
-            let (index, excess) = (classes.len(), area.saturating_sub(smallest));
+            let index = classes.len();
+            let excess = area.saturating_sub(smallest);
             match classes.last_mut() {
                 Some(class) if class.excess == excess => class.size = class.size.saturating_add(1),
                 _ => classes.push(Class { index, excess, below, size: 1 }),
@@ -122,7 +125,8 @@ impl Voters {
 
     /// `None` if the total is less or more than so many voters can have in any case.
     fn reduce(&self, total: Weight) -> Option<Case> {
-        let (all, count) = (self.all(), usize::try_from(total.people).ok()?);
+        let all = self.all();
+        let count = usize::try_from(total.people).ok()?;
         let own = Target { count, sum: total.area.checked_sub(total.people.checked_mul(self.smallest)?)? };
         let others = Target { count: all.count.checked_sub(own.count)?, sum: all.sum.checked_sub(own.sum)? };
         let target = own.min(others);
@@ -135,7 +139,8 @@ impl Voters {
     fn admit(&self, totals: &[Weight], budget: u64) -> (Vec<Case>, Vec<Case>, Target) {
         let mut cases: Vec<Case> = totals.iter().filter_map(|total| self.reduce(*total)).collect();
         cases.sort_by_key(|case| (case.target.cost(), case.target));
-        let (voters, mut limit) = (u64::try_from(self.all().count).unwrap_or(u64::MAX), Target::default());
+        let voters = u64::try_from(self.all().count).unwrap_or(u64::MAX);
+        let mut limit = Target::default();
         let (exact, rough) = cases.into_iter().partition(|case| {
             let wider = limit.cover(case.target);
             let fits = wider.cost().saturating_mul(voters) <= budget;
@@ -193,7 +198,8 @@ fn remainder(target: Target, class: &Class) -> Option<Target> {
 /// Finds the ways of these classes. `sums` has all voters but one of each of them.
 fn search(sums: &Sums, classes: &[Class], cases: &mut [&mut Case]) {
     for case in cases.iter_mut() {
-        let (target, without) = (case.target, sums.contains(case.target));
+        let target = case.target;
+        let without = sums.contains(case.target);
         for class in classes {
             if let Some(ways) = case.ways.get_mut(class.index) {
                 ways.without |= without;

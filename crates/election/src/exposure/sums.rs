@@ -68,7 +68,8 @@ impl Sums {
 
 /// `target |= source << bits`. With patterns and not iterators, which take ten times as long in a debug build.
 fn merge_shifted(mut target: &mut [u64], mut source: &[u64], bits: u32) {
-    let (high, mut carry) = (u64::MAX.wrapping_shl(bits), 0);
+    let high = u64::MAX.wrapping_shl(bits);
+    let mut carry = 0;
     while let [word, later @ ..] = target {
         let [next, rest @ ..] = source else {
             *word |= carry;

@@ -294,7 +294,8 @@ impl Note {
     pub fn parse_copy(copy: &str) -> Result<Self, NoteFault> {
         let is_padding = |sign: char| sign.is_whitespace() || is_hidden(sign);
         let lines = copy.split(['\n', '\r']).map(|line| line.trim_matches(is_padding)).filter(|line| !line.is_empty());
-        let (mut text, mut is_signed) = (String::new(), false);
+        let mut text = String::new();
+        let mut is_signed = false;
         for line in lines {
             // Old tables of GBK give U+2015 for the dash.
             match line.strip_prefix(['—', '―']) {

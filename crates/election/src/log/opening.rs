@@ -301,8 +301,10 @@ fn list_faults(materials: &Materials<'_>) -> Vec<OpeningFault> {
         let points: Vec<Point> = list.entries().iter().map(|entry| entry.point).collect();
         Encoding::of_all(&points)
     };
-    let (people, area) = (materials.people.0, materials.area.0);
-    let (people_points, area_points) = (points(people), points(area));
+    let people = materials.people.0;
+    let area = materials.area.0;
+    let people_points = points(people);
+    let area_points = points(area);
     for (list, points) in [(Named::People, &people_points), (Named::Area, &area_points)] {
         let unsorted = |pair: &[Encoding]| matches!(pair, [a, b] if a.hex() >= b.hex());
         if let Some(index) = points.windows(2).position(unsorted) {
@@ -315,7 +317,8 @@ fn list_faults(materials: &Materials<'_>) -> Vec<OpeningFault> {
     if people_points != area_points {
         faults.push(OpeningFault::OtherPoints);
     }
-    let (credentials, voters) = (area_points.len(), materials.areas.len());
+    let credentials = area_points.len();
+    let voters = materials.areas.len();
     if credentials != voters {
         faults.push(OpeningFault::Voters { credentials, voters });
     }

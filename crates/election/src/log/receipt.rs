@@ -87,7 +87,8 @@ impl Receipt {
         let Self { origin, phi, leaf } = self;
         let bytes = leaf.to_bytes()?;
         let json = std::str::from_utf8(&bytes).map_err(|_| ReceiptFault::Form)?;
-        let (hash, tracker) = (leaf_hash(&bytes), sha256.to_base64());
+        let hash = leaf_hash(&bytes);
+        let tracker = sha256.to_base64();
         Ok(format!("{FIRST_LINE}\n{origin}\n{phi}\n{}\n{hash}\n{tracker}\n{}\n{json}\n", leaf.index, leaf.time))
     }
 

@@ -124,7 +124,8 @@ pub fn inclusion_ranges(index: u64, size: u64) -> Option<Vec<Leaves>> {
     if index >= size {
         return None;
     }
-    let (mut siblings, mut tree) = (Vec::new(), 0..size);
+    let mut siblings = Vec::new();
+    let mut tree = 0..size;
     while let Some((left, right)) = halves_of(&tree) {
         let (next, sibling) = if left.contains(&index) { (left, right) } else { (right, left) };
         siblings.push(sibling);
@@ -139,7 +140,9 @@ pub fn consistency_ranges(old_size: u64, size: u64) -> Option<Vec<Leaves>> {
     if !(1..=size).contains(&old_size) {
         return None;
     }
-    let (mut ranges, mut tree, mut known) = (Vec::new(), 0..size, true);
+    let mut ranges = Vec::new();
+    let mut tree = 0..size;
+    let mut known = true;
     while tree.end > old_size {
         let Some((left, right)) = halves_of(&tree) else { break };
         if old_size <= left.end {
@@ -244,7 +247,8 @@ pub fn verify_consistency(
         node: old_last.checked_shr(complete).unwrap_or_default(),
         last: new_size.saturating_sub(1).checked_shr(complete).unwrap_or_default(),
     };
-    let (mut old, mut new) = (start, start);
+    let mut old = start;
+    let mut new = start;
     for sibling in rest {
         match climb.side()? {
             Side::Left => {

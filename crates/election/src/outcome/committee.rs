@@ -141,7 +141,8 @@ impl Committee {
         let mut passed: Vec<(usize, Weight)> = carried.map(|(candidate, (favour, _))| (candidate, *favour)).collect();
         passed.sort_by(|(a, first), (b, second)| order(*first, *second).then(a.cmp(b)));
 
-        let (mut seats, mut places) = (self.seats, self.alternates);
+        let mut seats = self.seats;
+        let mut places = self.alternates;
         for equal in passed.chunk_by(|(_, a), (_, b)| order(*a, *b).is_eq()) {
             let candidates: Vec<usize> = equal.iter().map(|(candidate, _)| *candidate).collect();
             let seated = candidates.len().min(seats);

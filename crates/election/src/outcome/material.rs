@@ -57,7 +57,8 @@ pub fn material_to_candidate(
     disputed: Disputed,
 ) -> Result<bool, OutcomeFault> {
     let own = *votes.favour.get(candidate).ok_or(OutcomeFault::OtherItem)?;
-    let (took_part, total) = (reading.took_part, votes.turnout.total);
+    let took_part = reading.took_part;
+    let total = votes.turnout.total;
     let [people, area] = lines(own, took_part, total, disputed)?;
     let others = votes.favour.iter().enumerate().filter(|(other, _)| *other != candidate).map(|(_, favour)| *favour);
     let field = Field { ranking: committee.ranking, took_part, disputed };
@@ -130,7 +131,8 @@ fn two_thirds(took_part: u64, total: u64) -> bool {
 
 fn enough(majority: Majority, favour: u64, took_part: u64) -> bool {
     let (numerator, denominator) = majority.fraction();
-    let (have, need) = (times(denominator, favour), times(numerator, took_part));
+    let have = times(denominator, favour);
+    let need = times(numerator, took_part);
     match majority {
         Majority::Ordinary => have > need,
         Majority::Special => have >= need && took_part > 0,

@@ -11,7 +11,8 @@ use crate::weight::{SquareMetres, Weight};
 
 /// `489 人、41523.45 ㎡`.
 fn figures(language: Language, weight: Weight) -> String {
-    let (people, area) = (weight.people, SquareMetres(weight.area));
+    let people = weight.people;
+    let area = SquareMetres(weight.area);
     match language {
         Chinese => format!("{people} 人、面积 {area} ㎡"),
         English => format!("{people} {} with {area} m²", if people == 1 { "owner" } else { "owners" }),
@@ -20,7 +21,8 @@ fn figures(language: Language, weight: Weight) -> String {
 
 /// Both counts compared with one threshold, in the words that `words` gives for each.
 fn both(language: Language, standing: Both<Standing>, words: impl Fn(Standing) -> &'static str) -> String {
-    let (people, area) = (words(standing.people), words(standing.area));
+    let people = words(standing.people);
+    let area = words(standing.area);
     match (language, people == area) {
         (Chinese, true) => format!("都{people}"),
         (Chinese, false) => format!("人数{people}，面积{area}"),
@@ -80,7 +82,8 @@ pub(crate) fn nobody_sentence(language: Language, about: &str) -> String {
 /// As [`participation_sentence`], with figures even if nobody took part: so it stands in certificates of the first release.
 pub(crate) fn participation_in_figures(language: Language, took_part: Weight, total: Weight) -> String {
     let participation = super::turnout::Participation::of(took_part, total);
-    let (part, all) = (figures(language, took_part), figures(language, total));
+    let part = figures(language, took_part);
+    let all = figures(language, total);
     let standing = both(language, participation.standing, of_two_thirds(language));
     match (language, participation.reached) {
         (Chinese, true) => format!("参加表决的业主 {part}（全体 {all}），{standing}，表决有效（民法典第二百七十八条）。"),
@@ -168,7 +171,8 @@ pub fn candidate_sentence(
 /// The outcome for a candidate who was struck off; empty if the reading has no such candidate.
 pub fn struck_sentence(language: Language, favour: Weight, reading: &CommitteeReading, strike: &Strike) -> String {
     let Some(approval) = reading.approvals.get(strike.candidate) else { return String::new() };
-    let (name, votes) = (&strike.name, figures(language, favour));
+    let name = &strike.name;
+    let votes = figures(language, favour);
     let standing = both(language, approval.standing, of_majority(language, Majority::Ordinary));
     let cause = match (language, strike.cause) {
         (Chinese, StrikeCause::Withdrew) => "本人已退出",
@@ -226,7 +230,8 @@ pub fn choice_sentences(
         return vec![nobody_sentence(language, title)];
     }
     let offers = answers.iter().zip(&reading.approvals).map(|((name, favour), approval)| {
-        let (votes, standing) = (figures(language, *favour), both(language, approval.standing, of_majority(language, majority)));
+        let votes = figures(language, *favour);
+        let standing = both(language, approval.standing, of_majority(language, majority));
         match language {
             Chinese => format!("“{name}”得到 {votes}同意，{standing}。"),
             English => format!("“{name}”: {votes} in favour, {standing} of those who took part."),
@@ -240,7 +245,8 @@ fn choice_sentence(language: Language, title: &str, answers: &[(&str, Weight)], 
         let names = offers.iter().filter_map(|offer| answers.get(*offer)).map(|(name, _)| format!("“{name}”"));
         names.collect::<Vec<_>>().join(if language == Chinese { "、" } else { ", " })
     };
-    let (winner, run_off) = (quote(reading.winner.as_slice()), quote(&reading.run_off));
+    let winner = quote(reading.winner.as_slice());
+    let run_off = quote(&reading.run_off);
     let against = figures(language, answers.get(reading.approvals.len()).map_or(Weight::ZERO, |(_, votes)| *votes));
     let verdict = match (language, reading.verdict) {
         (Chinese, MatterVerdict::TooFewTookPart) => "未达参与比例，未形成有效决定".to_owned(),

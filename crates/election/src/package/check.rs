@@ -175,7 +175,8 @@ pub(super) fn rules(package: &Agenda, set: &RuleSet) -> Result<(), AgendaFault> 
     if package.rules != set.digest() {
         return Err(AgendaFault::at("rules", PackageProblem::OtherRules));
     }
-    let (seats, rules) = (set.rules().seats.value, set.rules());
+    let seats = set.rules().seats.value;
+    let rules = set.rules();
     for (index, item) in package.elections() {
         let at = |field: &str| format!("items[{index}].{field}");
         let odd = item.seats.rem_euclid(2) == 1;

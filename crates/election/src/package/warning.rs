@@ -62,7 +62,8 @@ pub fn agenda_warnings(items: &[AgendaItem]) -> Vec<Warning> {
 }
 
 fn warning(item: usize, committee: &CommitteeItem) -> Option<Warning> {
-    let (candidates, seats) = (committee.candidates.len(), usize::from(committee.seats));
+    let candidates = committee.candidates.len();
+    let seats = usize::from(committee.seats);
     if candidates < seats {
         Some(Warning::FewerThanSeats { item, candidates, seats })
     } else if candidates == seats {

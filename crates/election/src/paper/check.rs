@@ -163,7 +163,8 @@ fn totals(question: usize, counted: &QuestionTotals, asked: &Question, voters: &
     let more = options.iter().enumerate().filter(|(_, weight)| !weight.within(*valid));
     faults.extend(more.map(|(answer, _)| PaperFault::MoreThanValid { question, answer }));
     // Each valid paper has min to max answers, whoever gave it: so for people, and for area as well.
-    let (min, max) = (asked.min, asked.max);
+    let min = asked.min;
+    let max = asked.max;
     let sum = |of: fn(&Weight) -> u64| options.iter().map(|weight| u128::from(of(weight))).fold(0, u128::saturating_add);
     let within = |sum: u128, valid: u64| {
         let times = |count: u32| u128::from(valid).saturating_mul(u128::from(count));

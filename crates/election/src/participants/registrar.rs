@@ -215,7 +215,10 @@ impl PrivateList {
         let mut slips = Vec::with_capacity(voters.voters.len());
         for Voter { name, room, serial, voter, .. } in &voters.voters {
             let credential = PrivateCredential::random(rng).expose().to_owned();
-            let (voter, room, name, serial) = (voter.clone(), room.clone(), name.clone(), serial.to_string());
+            let voter = voter.clone();
+            let room = room.clone();
+            let name = name.clone();
+            let serial = serial.to_string();
             slips.push(Slip { voter, room, name, serial, credential });
         }
         Self { format: PRIVATE.into(), uuid: voters.uuid.clone(), weborigin: voters.weborigin.clone(), slips }
@@ -343,7 +346,8 @@ impl Points {
         if self.uuid != uuid {
             return Err(PointsFault::Uuid);
         }
-        let (found, expected) = (self.points.len(), waiting.len());
+        let found = self.points.len();
+        let expected = waiting.len();
         if found != expected {
             return Err(PointsFault::Count { found, expected });
         }
@@ -416,7 +420,8 @@ mod tests {
         }
         assert_eq!(format!("{list:?}"), "PrivateList(3 credentials, …)");
         let slips = list.slips();
-        let (serial, credential) = (&list.slips[0].serial, &list.slips[0].credential);
+        let serial = &list.slips[0].serial;
+        let credential = &list.slips[0].credential;
         let link = format!("https://vote.example:8443/v/o3JHbEwRLoXJh1#{credential}.{serial}");
         let first = format!("\"7 号楼 101\",\"王1*\",{serial},{link}");
         assert_eq!(slips.lines().nth(1), Some(first.as_str()));

@@ -56,7 +56,8 @@ impl AuditedRecord {
         let mut leaf_hashes = self.leaf_hashes.clone();
         for entry in entries {
             let leaf = Leaf::parse(entry.as_ref())?;
-            let (index, hash) = (leaf.index, leaf_hash(entry.as_ref()));
+            let index = leaf.index;
+            let hash = leaf_hash(entry.as_ref());
             if let Some(known) = usize::try_from(index).ok().and_then(|index| leaf_hashes.get(index)) {
                 if *known != hash {
                     return Err(LaterFault::Differs { index });

@@ -150,7 +150,9 @@ impl Remarks {
 }
 
 fn window(facts: &RecordFacts<'_>) -> Option<VoteWindow> {
-    let (from, planned, days) = (facts.history.opened?, facts.opening?.closing.at, facts.rules.vote_window_days.value);
+    let from = facts.history.opened?;
+    let planned = facts.opening?.closing.at;
+    let days = facts.rules.vote_window_days.value;
     let length = planned.saturating_sub(from);
     let day = DAY_MS.unsigned_abs();
     let allowed = u64::from(days.min).saturating_mul(day)..=u64::from(days.max).saturating_mul(day);
@@ -197,7 +199,8 @@ fn exposed(facts: &RecordFacts<'_>, items: &[DecisionItem]) -> Vec<ExposedChoice
     ];
     let mut exposed = Vec::new();
     for (at, item) in items.iter().enumerate() {
-        let (turnout, options) = (item.turnout(), item.options());
+        let turnout = item.turnout();
+        let options = item.options();
         for (apart, areas) in &groups {
             for (answer, votes) in answers(*apart, turnout, options) {
                 let found = chosen_by(votes, all(*apart, turnout), areas);
@@ -254,7 +257,8 @@ fn second(facts: &RecordFacts<'_>) -> Option<SecondTally> {
     if facts.rules.non_response.value != NonResponse::FollowsMajority {
         return None;
     }
-    let (participation, outcome) = (facts.participation?, facts.outcome?);
+    let participation = facts.participation?;
+    let outcome = facts.outcome?;
     let silent = participation.entitled.less(participation.took_part);
     let added = (silent, facts.rules.blank_or_invalid.value);
     let items = follow_majorities(facts.items, &outcome.items, facts.strikes, added).ok()?;

@@ -86,7 +86,8 @@ mod tests {
         let selections = [marks(9), marks(3), marks(3), marks(3)];
         let sealed = Sealer::new(&election).seal(&Point::generator_times(&secret), &selections, Seed::new([5; 32])).unwrap();
         let ballot = to_canonical(&sealed.sign(&secret, &mut ChaCha20Rng::from_seed([6; 32])).unwrap()).unwrap();
-        let (length, reckoned) = (ballot.len() as u64, ballot_bytes(&election.parameters().questions));
+        let length = ballot.len() as u64;
+        let reckoned = ballot_bytes(&election.parameters().questions);
         assert!(length <= reckoned && reckoned < length + 2_000, "{length} {reckoned}");
     }
 

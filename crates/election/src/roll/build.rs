@@ -161,7 +161,8 @@ impl Roll {
 
     /// People and area of all voters, if units counted by this rule.
     pub(super) fn total_by(&self, counting: Counting) -> Weight {
-        let (unsold, counted) = (self.find_developers(), self.units.iter().filter(|unit| counting.counts(unit.purpose)));
+        let unsold = self.find_developers();
+        let counted = self.units.iter().filter(|unit| counting.counts(unit.purpose));
         let owners: HashSet<Owner> = counted.clone().map(|unit| unit.find_owner(&unsold)).collect();
         let area = counted.fold(0_u64, |sum, unit| sum.saturating_add(unit.area));
         Weight { people: u64::try_from(owners.len()).unwrap_or(u64::MAX), area }

@@ -62,7 +62,8 @@ impl Roll {
     /// The differences from `older`, by building, stair and room. If there are none, both have the same voters, provided that
     /// they count by the same rule.
     pub fn changes_since(&self, older: &Self) -> Vec<Change> {
-        let (mut old, mut new) = (older.units.iter().peekable(), self.units.iter().peekable());
+        let mut old = older.units.iter().peekable();
+        let mut new = self.units.iter().peekable();
         let mut changes = Vec::new();
         // Both lists are in order.
         while let Some(address) = [old.peek(), new.peek()]
@@ -71,7 +72,8 @@ impl Roll {
             .map(|unit| &unit.address)
             .min_by(|one, other| order::compare(one, other))
         {
-            let (before, after) = (old.next_if(|unit| unit.address == *address), new.next_if(|unit| unit.address == *address));
+            let before = old.next_if(|unit| unit.address == *address);
+            let after = new.next_if(|unit| unit.address == *address);
             let facets = match (before, after) {
                 (Some(before), Some(after)) if older.to_plain(before) == self.to_plain(after) => continue,
                 (Some(before), Some(after)) => facets(&older.facts(before), &self.facts(after)),
@@ -80,7 +82,8 @@ impl Roll {
             if facets.is_empty() && before.is_some() && after.is_some() {
                 continue;
             }
-            let (before, after) = (before.map(|unit| older.shown(unit)), after.map(|unit| self.shown(unit)));
+            let before = before.map(|unit| older.shown(unit));
+            let after = after.map(|unit| self.shown(unit));
             changes.push(Change { address: address.clone(), before, after, facets });
         }
         changes

@@ -80,9 +80,11 @@ mod tests {
             second in proptest::array::uniform3("[0-9A甲-]{0,5}"),
         ) {
             let unit = |[building, stair, room]: [String; 3]| UnitAddress { building, stair, room };
-            let (first, second) = (unit(first), unit(second));
+            let first = unit(first);
+            let second = unit(second);
             let texts = [(&first.building, &second.building), (&first.stair, &second.stair), (&first.room, &second.room)];
-            let (a, b) = (first.sort_key(), second.sort_key());
+            let a = first.sort_key();
+            let b = second.sort_key();
             prop_assert_eq!(a == b, first == second);
             if texts.iter().any(|(one, other)| parts(one).ne(parts(other))) {
                 prop_assert_eq!(a.cmp(&b), compare(&first, &second), "{:?} {:?}", first, second);

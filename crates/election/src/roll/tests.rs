@@ -272,7 +272,8 @@ fn a_new_version_shows_what_changed_and_nobody_s_number() {
     new.push(row("1-1-104", 5000, "孙七", person("E1")));
     new.remove(2);
     let build = |rows: &[HolderRow]| Roll::build(rows, NO_PARKING).unwrap();
-    let (old, new) = (build(&old), build(&new));
+    let old = build(&old);
+    let new = build(&new);
     let listed: Vec<_> = new
         .changes_since(&old)
         .into_iter()

@@ -79,8 +79,10 @@ pub fn adjusted(profile: &str, adjustments: &[Adjustment]) -> Result<String, Adj
 /// The text with another section in the place of `[key]` and of what is below it.
 pub(super) fn replaced(text: &str, key: &str, section: &str) -> String {
     let mut result = String::with_capacity(text.len());
-    let (head, below) = (format!("[{key}]"), format!("[{key}."));
-    let (mut inside, mut written) = (false, false);
+    let head = format!("[{key}]");
+    let below = format!("[{key}.");
+    let mut inside = false;
+    let mut written = false;
     for line in text.lines() {
         if line.starts_with('[') {
             inside = line.trim_end() == head || line.starts_with(&below);
@@ -168,7 +170,8 @@ mod tests {
             let text = adjusted(profile, &changes).unwrap();
             let after = RuleSet::parse(text.as_bytes()).unwrap_or_else(|faults| panic!("{faults:?}\n{text}"));
             assert_ne!(before.digest(), after.digest());
-            let (old, new) = (before.rules().clone(), after.rules().clone());
+            let old = before.rules().clone();
+            let new = after.rules().clone();
             assert_eq!((new.roll_publish_days.value.count, new.parking_as_area.value), (10, true));
             assert_eq!(new.roll_publish_days.source, "某市规定 \"7\"\n第二行");
             assert_eq!(new.calendar.value.holidays[0].name, "2027-01-01");

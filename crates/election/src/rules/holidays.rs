@@ -196,7 +196,8 @@ mod tests {
         let table = HolidayTable::parse(FILE.as_bytes()).unwrap();
         for built_in in BuiltIn::ALL {
             let text = table.joined(built_in.text()).unwrap();
-            let (before, after) = (calendar(built_in.text()), calendar(&text));
+            let before = calendar(built_in.text());
+            let after = calendar(&text);
             let days = |year: i16, count| after.last_day(date(year, 1, 25), Period { count, unit: DayUnit::Days });
             assert_eq!(days(2090, 7), Ok(date(2090, 2, 6)), "out of the whole holiday");
             assert_eq!(days(2091, 7), Err(CalendarFault::NoTable(2091)));

@@ -371,7 +371,8 @@ actions! {
 /// produce the same input.
 fn entry_digest(entry: &Entry) -> String {
     let mut text = String::from("yepiao/audit/v1");
-    let (seq, at) = (entry.seq.to_string(), entry.at.to_string());
+    let seq = entry.seq.to_string();
+    let at = entry.at.to_string();
     let account = entry.account_id.as_deref().unwrap_or("");
     for part in [&entry.chain, &seq, &at, account, &entry.action, &entry.object, &entry.details, &entry.previous] {
         text.push_str(&format!("|{}:{part}", part.len()));

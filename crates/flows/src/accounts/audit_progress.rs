@@ -19,7 +19,8 @@ pub fn verify_new_entries(conn: &mut Connection, max_listed: usize) -> Result<Au
     let (mut progress, advanced) = store::read(conn, |conn| {
         let log_count = usize::try_from(rows::count_chains(conn)?).unwrap_or(usize::MAX);
         let chains = if log_count <= max_listed { rows::chains(conn)? } else { rows::list_unchecked_chains(conn)? };
-        let (mut statuses, mut advanced) = (Vec::new(), Vec::new());
+        let mut statuses = Vec::new();
+        let mut advanced = Vec::new();
         for Chain { id, next_seq, head, checked_count, checked_head } in chains {
             let checked = ChainStatus { id, valid_entry_count: checked_count, head_digest: checked_head, fault: None };
             let status = audit::verify_rest(conn, checked, next_seq, &head)?;

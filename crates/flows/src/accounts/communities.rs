@@ -77,7 +77,8 @@ impl CommunityInput {
             Some(Some(day)) if day.parse::<jiff::civil::Date>().is_err() => Err(unknown_value("group_formed_on")),
             day => Ok(day),
         };
-        let (name, address) = (fields::line("name", &self.name, MAX_NAME_LEN), fields::line("address", &self.address, 200));
+        let name = fields::line("name", &self.name, MAX_NAME_LEN);
+        let address = fields::line("address", &self.address, 200);
         fields::accept_all!(rules, time_zone, group_formed_on, name, address);
         Ok(Self { name, address, rules, time_zone, group_formed_on })
     }
@@ -99,7 +100,8 @@ pub fn create_in_office(ctx: &mut Context<'_>, access: &OfficeAccess, input: Com
 
 fn insert(ctx: &mut Context<'_>, caller: &Caller, office_id: Option<String>, input: CommunityInput) -> Result<Community> {
     let CommunityInput { name, address, rules, time_zone, group_formed_on } = input.validate()?;
-    let (id, group_formed_on) = (ctx.new_id(), group_formed_on.flatten());
+    let id = ctx.new_id();
+    let group_formed_on = group_formed_on.flatten();
     let community = Community {
         id,
         version: 1,

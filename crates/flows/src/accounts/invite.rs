@@ -166,7 +166,8 @@ pub fn create_for_company(
 /// Invites somebody to an office's staff. Only operators may, as with every supervisor.
 pub fn create_for_office(ctx: &mut Context<'_>, access: &OfficeAccess, name: Option<String>) -> Result<InvitationLink> {
     access::require_operator(access.caller())?;
-    let (office, by) = (access.office().id.as_str(), Some(access.caller().account.as_str()));
+    let office = access.office().id.as_str();
+    let by = Some(access.caller().account.as_str());
     let draft = NewLink {
         community: None,
         office: Some(office),

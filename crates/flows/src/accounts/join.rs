@@ -64,7 +64,8 @@ pub fn get_details(ctx: &mut Context<'_>, secret: &str) -> Result<LinkDetails> {
     let mut row = invitation::by_digest(ctx.conn, &token::sha256_hex(secret))?.ok_or(Refusal::InvitationWorthless)?;
     invite::withdraw_if_unauthorised(ctx, &mut row)?;
     let mut find_account = |id: Option<&str>| id.map_or(Ok(None), |id| account::by_id(ctx.conn, id));
-    let (target, invited_by) = (find_account(row.account_id.as_deref())?, find_account(row.invited_by.as_deref())?);
+    let target = find_account(row.account_id.as_deref())?;
+    let invited_by = find_account(row.invited_by.as_deref())?;
     let community = match &row.community_id {
         Some(id) => community::by_id(ctx.conn, id)?.map(|community| community.name),
         None => None,

@@ -19,7 +19,8 @@ pub struct BrowserSecret {
 
 /// Returns the new browser's id and secret.
 pub(super) fn remember(ctx: &mut Context<'_>, account: &str) -> Result<(String, BrowserSecret)> {
-    let (secret, expires_at) = (token::generate(ctx.rng), ctx.now.saturating_add(TTL_MS));
+    let secret = token::generate(ctx.rng);
+    let expires_at = ctx.now.saturating_add(TTL_MS);
     let row = KnownBrowser { id: token::sha256_hex(&secret), account_id: account.to_owned(), expires_at };
     known_browser::add(ctx.conn, &row)?;
     Ok((row.id, BrowserSecret { secret, expires_at }))

@@ -37,7 +37,8 @@ fn issue(ctx: &mut Context<'_>, session: &Session, refresh: Option<Zeroizing<Str
     let expires_at = ctx.now.saturating_add(IDLE_TIMEOUT_MS).min(session.expires_at);
     let row = RefreshToken { digest: token::sha256_hex(&refresh), session_id: session.id.clone(), expires_at };
     session::add_token(ctx.conn, &row)?;
-    let (account, session) = (session.account_id.clone(), session.id.clone());
+    let account = session.account_id.clone();
+    let session = session.id.clone();
     Ok(SessionTokens { account, session, refresh_token: refresh, refresh_expires_at: expires_at })
 }
 

@@ -44,7 +44,8 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Warnings>
 }
 
 fn list_many_looks(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<ManyLooks>> {
-    let (actions, since) = (LOOKS.map(Action::as_str), ctx.now.saturating_sub(LOOKBACK_MS));
+    let actions = LOOKS.map(Action::as_str);
+    let since = ctx.now.saturating_sub(LOOKBACK_MS);
     let mut found = Vec::new();
     for (id, count) in look::count_by_account(ctx.conn, access.community(), &actions, since)? {
         let Some(id) = id.filter(|id| *id != access.caller().account) else { continue };

@@ -91,7 +91,8 @@ impl Cache {
 
     /// Returns the value, and loads it if it is missing. Callers with the same name wait for that load; the others do not.
     pub fn get_or_load<T: Cached, E>(&self, name: &str, mut load: impl FnMut() -> Result<T, E>) -> Result<Arc<T>, E> {
-        let (key, mut should_promote) = (to_key::<T>(name), false);
+        let key = to_key::<T>(name);
+        let mut should_promote = false;
         let entry = self.entries.get_or_insert_with(&key, || {
             let value = load()?;
             should_promote = self.load_count.fetch_add(1, Ordering::Relaxed).is_multiple_of(LOADS_PER_PROMOTION);

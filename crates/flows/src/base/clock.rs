@@ -123,7 +123,8 @@ mod tests {
     fn a_jump_that_no_running_machine_makes_is_not_believed() {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         migrate(&mut conn).unwrap();
-        let (mut rng, vault) = (ChaCha20Rng::from_seed([5; 32]), Vault::new(&Secrets::demo()).unwrap());
+        let mut rng = ChaCha20Rng::from_seed([5; 32]);
+        let vault = Vault::new(&Secrets::demo()).unwrap();
         let cache = Cache::default();
         let mut at = |now: Millis, f: &dyn Fn(&mut Context<'_>) -> bool| {
             f(&mut Context::for_test(&mut conn, now, &mut rng, &vault, &cache))

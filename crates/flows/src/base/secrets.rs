@@ -173,7 +173,8 @@ impl Secrets {
     /// Publicly known keys for the demo and for tests. [`Self::read`] refuses them.
     pub fn demo() -> Self {
         let ring = |name: &str| KeyRing { current: "demo".into(), keys: BTreeMap::from([("demo".into(), demo_key(name))]) };
-        let (gateway, identity) = (Some(ring("gateway")), Some(ring("identity")));
+        let gateway = Some(ring("gateway"));
+        let identity = Some(ring("identity"));
         Self { is_test: true, vault: ring("vault"), lookup: ring("lookup"), tokens: ring("tokens"), gateway, identity, sms: None }
     }
 

@@ -123,7 +123,8 @@ impl Statement {
     /// Returns the cleaned statement, or an error that lists all invalid fields.
     pub(crate) fn validate(&self) -> Result<Self> {
         let Objector { name, room, contact, flat, sign_in } = &self.person;
-        let (name, room) = (fields::line("name", name, 40), fields::line("room", room, 60));
+        let name = fields::line("name", name, 40);
+        let room = fields::line("room", room, 60);
         let contact = fields::line("contact", contact, 100);
         let text = fields::text("text", &self.text, MAX_TEXT_LEN).map(Zeroizing::new);
         let flat = flat.as_ref().map(validate_flat).transpose();

@@ -79,7 +79,8 @@ fn to_fingerprint(key: &[u8]) -> String {
 
 impl Vault {
     pub fn new(secrets: &Secrets) -> Result<Self, VaultFault> {
-        let (mut keys, mut fingerprints) = (BTreeMap::new(), BTreeMap::new());
+        let mut keys = BTreeMap::new();
+        let mut fingerprints = BTreeMap::new();
         for (id, key) in &secrets.vault.keys {
             fingerprints.insert(format!("vault.{id}"), to_fingerprint(key.as_slice()));
             let key = UnboundKey::new(&AES_256_GCM, key.as_slice()).map_err(|_| VaultFault::SealFailed)?;

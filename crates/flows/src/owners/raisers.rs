@@ -60,7 +60,9 @@ impl Addition {
         let text = Zeroizing::new(fields::text("text", &self.text, MAX_TEXT_LEN)?);
         let estate = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
         let today = communities::local_date(&estate, ctx.now)?;
-        let (year, month, day) = (today.year(), today.month(), today.day());
+        let year = today.year();
+        let month = today.month();
+        let day = today.day();
         statement.text = Zeroizing::new(format!("{}\n\n【{year}年{month}月{day}日补充】{}", *statement.text, *text));
         if statement.text.chars().count() > MAX_TOTAL_LEN { Err(Refusal::StatementClosed.into()) } else { Ok(()) }
     }

@@ -217,7 +217,8 @@ fn find_attempt(ctx: &mut Context<'_>, id: &str, attempt: &str) -> Result<Option
 }
 
 fn apply_outcome(ctx: &mut Context<'_>, row: &Message, outcome: &SendOutcome) -> Result<()> {
-    let (current, expires) = (delivery_state(row)?, Some(row.expires_at));
+    let current = delivery_state(row)?;
+    let expires = Some(row.expires_at);
     let next = match outcome {
         SendOutcome::Accepted => current.after(Event::Taken, ctx.now, expires),
         SendOutcome::Refused | SendOutcome::NumberRefused => current.after(Event::Refused, ctx.now, expires),

@@ -176,7 +176,8 @@ impl Outage {
 }
 
 pub fn read_outage(ctx: &mut Context<'_>) -> Result<Outage> {
-    let (health, faults) = (read(ctx.conn, ctx.now)?, sms_signature::list_faults(ctx.conn)?);
+    let health = read(ctx.conn, ctx.now)?;
+    let faults = sms_signature::list_faults(ctx.conn)?;
     // With one carrier of the three, most owners still get their codes.
     let is_general = faults.iter().filter(|fault| fault.needs_action()).count() > 1
         || health.holds.iter().any(Hold::covers_all)

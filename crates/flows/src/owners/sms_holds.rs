@@ -110,7 +110,8 @@ pub fn explain(reason: HoldReason, detail: &str) -> Text<String> {
 
 /// Says which messages wait, why, and what to do, in Chinese and English.
 pub fn describe(hold: &Hold) -> Text<String> {
-    let ([zh, en], template) = (explain(hold.reason, &hold.code), &hold.template);
+    let [zh, en] = explain(hold.reason, &hold.code);
+    let template = &hold.template;
     // If the waiting messages have expired, nothing else shows that the cause is gone.
     let zh = format!("{zh}。办好以后，在“系统”页点“发送测试短信”，可以马上解除暂停；等着的短信会在半分钟内自动接着发");
     let en = format!("{en}. Messages then go on by themselves; a test message ends the hold at once");

@@ -35,7 +35,8 @@ pub fn page(ctx: &mut Context<'_>, access: &CommunityAccess, from: i64, limit: i
         entries.iter().filter(|entry| entry.action.contains(action_part)).map(|entry| entry.object.as_str()).collect()
     };
     if access.has_right(Right::SeeUnits) {
-        let (flats, claims) = (object_ids("roll_unit"), object_ids("claim"));
+        let flats = object_ids("roll_unit");
+        let claims = object_ids("claim");
         let unit_addresses = roll_unit::addresses(ctx.conn, access.community(), &flats)?;
         let claim_addresses = claim::addresses(ctx.conn, access.community(), &claims)?;
         for (id, building, stair, room) in unit_addresses.into_iter().chain(claim_addresses) {

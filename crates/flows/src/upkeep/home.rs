@@ -118,7 +118,8 @@ fn list_lists(ctx: &mut Context<'_>, community: &str, owner: &Owner, units: &[Ho
             Err(Error::Refused(Refusal::NotOnList | Refusal::Erased)) => continue,
             result => result?,
         };
-        let (takes_lines, response) = (list.accepts_responses(ctx.now), summarize_response(&list, &participation));
+        let takes_lines = list.accepts_responses(ctx.now);
+        let response = summarize_response(&list, &participation);
         let is_shared = units.iter().any(|unit| !unit.co_owners.is_empty() && participation.units.contains(&unit.address));
         if response.is_some() || (takes_lines && !participation.is_left_out) {
             own_lists.push(HomeList { list, takes_lines, is_shared, response });

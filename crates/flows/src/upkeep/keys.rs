@@ -75,7 +75,8 @@ pub fn list_known_faults(conn: &mut Connection, vault: &Vault) -> Result<Vec<Key
 
 /// Compares the secrets with all sealed data. It writes nothing.
 pub fn search_faults(conn: &mut Connection, vault: &Vault) -> Result<Vec<KeyFault>, StoreError> {
-    let (known, samples) = (known_key::list(conn)?, open_samples(conn, vault, Depth::Everything)?);
+    let known = known_key::list(conn)?;
+    let samples = open_samples(conn, vault, Depth::Everything)?;
     Ok(list_faults(&list_needed_keys(conn, vault, &known, &samples)?, vault))
 }
 
@@ -83,7 +84,8 @@ pub fn search_faults(conn: &mut Connection, vault: &Vault) -> Result<Vec<KeyFaul
 /// fingerprints do not vouch for the secrets. Call it outside a transaction, so that other instances can write meanwhile.
 pub fn check_at_start(conn: &mut Connection, vault: &Vault) -> Result<KeyVerdict, StoreError> {
     let known = known_key::list(conn)?;
-    let (current, mut keys) = (format!("{VAULT_PREFIX}{}", vault.current_name()), known.clone());
+    let current = format!("{VAULT_PREFIX}{}", vault.current_name());
+    let mut keys = known.clone();
     let has_current = |keys: &[KnownKey]| keys.iter().any(|key| key.id == current);
     if known.is_empty() || !list_faults(&known, vault).is_empty() {
         let samples = open_samples(conn, vault, if known.is_empty() { Depth::WithoutFiles } else { Depth::Everything })?;

@@ -258,11 +258,13 @@ fn load_batch(ctx: &mut Context<'_>, estates: &[Community], streets: &HashMap<St
     let with_data: Vec<(&Community, &EstateOverviewData)> = estates.iter().zip(&all_data).collect();
     let all_duties = duties::list_for_overview(ctx, &with_data)?;
     let mut all_issues = group_by(overview::count_issues(ctx.conn, &ids)?, |row| &row.community_id);
-    let (rolls, chairs) = (overview::newest_rolls(ctx.conn, &ids)?, overview::list_chairs(ctx.conn, &ids)?);
+    let rolls = overview::newest_rolls(ctx.conn, &ids)?;
+    let chairs = overview::list_chairs(ctx.conn, &ids)?;
     let with_invited_chair = overview::list_communities_inviting(ctx.conn, &ids, Role::Chair, ctx.now)?;
     let mut rows = Vec::new();
     for ((estate, data), open_duties) in with_data.into_iter().zip(&all_duties) {
-        let (id, today) = (&estate.id, communities::local_date(estate, ctx.now)?);
+        let id = &estate.id;
+        let today = communities::local_date(estate, ctx.now)?;
         let mut sorted_polls: Vec<&Poll> = data.polls.iter().collect();
         sorted_polls.sort_by_key(|poll| poll.phase() == Phase::Open);
         let main_poll = sorted_polls.pop();

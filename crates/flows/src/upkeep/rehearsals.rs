@@ -31,8 +31,10 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Communit
     if source.rehearsal_of.is_some() || community::rehearsal(ctx.conn, &source.id)?.is_some() {
         return Err(Refusal::RehearsalRuns.into());
     }
-    let (id, wipe_at) = (ctx.new_id(), Some(ctx.now.saturating_add(LIFETIME_MS)));
-    let (name, created_at) = (add_title_prefix(&source.name, communities::MAX_NAME_LEN), ctx.now);
+    let id = ctx.new_id();
+    let wipe_at = Some(ctx.now.saturating_add(LIFETIME_MS));
+    let name = add_title_prefix(&source.name, communities::MAX_NAME_LEN);
+    let created_at = ctx.now;
     let rehearsal = Community {
         id,
         version: 1,

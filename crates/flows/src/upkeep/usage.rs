@@ -125,7 +125,8 @@ pub fn page_estates(
     let today = sms_budget::to_day(ctx.now);
     let sent_in_month: HashMap<String, i64> = sms_count::sum_estates(ctx.conn, &ids, month.days())?.into_iter().collect();
     let sent_today: HashMap<String, i64> = sms_count::sum_estates(ctx.conn, &ids, (today, today))?.into_iter().collect();
-    let (counts, imports) = (stored_bytes::list(ctx.conn, &ids)?, stored_bytes::list_import_bytes(ctx.conn, &ids)?);
+    let counts = stored_bytes::list(ctx.conn, &ids)?;
+    let imports = stored_bytes::list_import_bytes(ctx.conn, &ids)?;
     let stored = budget_limit::list_all(ctx.conn)?;
     let describe = |community::Community { id, name, .. }| {
         let import_bytes =
@@ -208,7 +209,8 @@ pub fn list_sms_shortages(conn: &mut Connection, options: Limits, now: Millis) -
     let smallest_part = Share::ALL.iter().filter_map(|&share| sms_budget::allowance(share, smallest)).min().unwrap_or(1);
     let mut shortages = Vec::new();
     for count in sms_count::list_large(conn, sms_budget::to_day(now), warning_level(smallest_part))? {
-        let (limits, is_service) = (options.with_stored(&stored, &count.scope), count.scope == SERVICE_SCOPE);
+        let limits = options.with_stored(&stored, &count.scope);
+        let is_service = count.scope == SERVICE_SCOPE;
         let part = sms_budget::allowance(count.share, if is_service { limits.sms_per_day } else { limits.sms_per_estate });
         let Some(limit) = part.filter(|part| count.sent >= warning_level(*part)) else { continue };
         let spender = if is_service {

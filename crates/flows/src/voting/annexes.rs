@@ -34,7 +34,8 @@ pub struct PlacedAnnex<'p> {
 pub fn list(poll: &Poll) -> Vec<PlacedAnnex<'_>> {
     let mut lists = vec![(&poll.annexes, None, None, String::new())];
     for (index, item) in poll.items.iter().enumerate() {
-        let (number, pointer) = (Some(index.saturating_add(1)), format!("/items/{index}"));
+        let number = Some(index.saturating_add(1));
+        let pointer = format!("/items/{index}");
         match item {
             AgendaItem::Committee(_) => {}
             AgendaItem::Matter(matter) => lists.push((&matter.annexes, number, None, pointer)),
@@ -69,7 +70,8 @@ pub(crate) fn find_file(ctx: &mut Context<'_>, community: &str, digest: &str) ->
 
 /// Stores a file. The same content is stored once.
 pub fn upload(ctx: &mut Context<'_>, access: &CommunityAccess, upload: &SanitisedFile) -> Result<File> {
-    let (community, digest) = (access.community(), upload.digest());
+    let community = access.community();
+    let digest = upload.digest();
     community::lock(ctx.conn, community)?;
     if let Some(existing) = find_file(ctx, community, &digest)? {
         // Otherwise an old file that no poll names could be deleted before the draft is saved.

@@ -113,7 +113,8 @@ fn list_returning_staff(ctx: &mut Context<'_>, access: &CommunityAccess, last: &
         return Ok(staff);
     }
     for (appointment, name) in polls::list_staff(ctx, last, ("", ""), i64::MAX)? {
-        let (account, role) = (appointment.account_id, appointment.role);
+        let account = appointment.account_id;
+        let role = appointment.role;
         let memberships = membership::list_in_community(ctx.conn, access.community(), &account)?;
         let is_eligible = match polls::check_no_conflict(ctx, last, &account) {
             Ok(()) => memberships.iter().any(|membership| membership.role == role),

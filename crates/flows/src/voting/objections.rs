@@ -207,8 +207,8 @@ fn save_answer(
 ) -> Result<Objection> {
     let mut row = find(ctx, poll, number)?;
     let decision = fields::parse_enum("decision", &answer.decision)?;
-    let (summary, text) =
-        (fields::line("summary", &answer.summary, MAX_SUMMARY_LEN), fields::text("answer", &answer.answer, MAX_TEXT_LEN));
+    let summary = fields::line("summary", &answer.summary, MAX_SUMMARY_LEN);
+    let text = fields::text("answer", &answer.answer, MAX_TEXT_LEN);
     fields::accept_all!(summary, text);
     (row.summary, row.answer) = (Some(summary), Some(text));
     let is_new_decision = row.decision.replace(decision) != Some(decision);

@@ -209,11 +209,13 @@ fn find_ballot_concerns(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Concer
 
 /// Checks the nomination deadline and, before the announcement, the voting dates (from `meeting`, or else from the plan).
 fn find_date_concerns(poll: &Poll, history: &History, meeting: Option<Meeting>) -> Result<Vec<Concern>, CalendarFault> {
-    let (rules, mut findings) = (poll.rules.rules(), Vec::new());
+    let rules = poll.rules.rules();
+    let mut findings = Vec::new();
     if history.voting.is_some() {
         return Ok(Vec::new());
     }
-    let (planner, calendar) = (Planner::new(rules), &rules.calendar.value);
+    let planner = Planner::new(rules);
+    let calendar = &rules.calendar.value;
     let (announced_on, first_date, last_date) = match meeting {
         None => {
             let stages = planner.plan(history)?;
@@ -258,7 +260,8 @@ pub(crate) fn find_meeting_posting_day(poll: &Poll) -> Result<Option<Date>> {
 
 /// The last day for posting a notice that is due in `phase`.
 pub(crate) fn find_posting_day(poll: &Poll, history: &History, (kind, phase): (Kind, Phase)) -> Result<Option<Date>> {
-    let (planner, start_date) = (Planner::new(poll.rules.rules()), history.reached.get(&phase).copied());
+    let planner = Planner::new(poll.rules.rules());
+    let start_date = history.reached.get(&phase).copied();
     Ok(match (kind, history.voting) {
         (Kind::Meeting, Some(_)) => find_meeting_posting_day(poll)?,
         (Kind::Counting, Some((_, closes))) => Some(local_day(poll, closes.saturating_sub(1))?),

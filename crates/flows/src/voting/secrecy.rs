@@ -46,7 +46,8 @@ pub fn read_totals(ctx: &mut Context<'_>, poll: &Poll, areas: &VoterAreas) -> Re
         Err(error) => return Err(error),
     };
     let Some(outcome) = count::outcome(ctx.conn, &poll.row.id)? else { return Ok(ByChannel { electronic: None, paper }) };
-    let ([people, area], opened) = (counting::parse_results(&outcome)?, opening::load_active_opening(ctx, poll)?);
+    let [people, area] = counting::parse_results(&outcome)?;
+    let opened = opening::load_active_opening(ctx, poll)?;
     let electronic =
         ChannelTotals::from_ballots(areas.electronic.clone(), &opened.election.parameters().questions, &people, &area);
     Ok(ByChannel { electronic: Some(electronic), paper })

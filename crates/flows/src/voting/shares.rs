@@ -101,7 +101,8 @@ pub fn find_table(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Arc<Share
     }
     let Some(version) = polls::find_effective_version(ctx, poll)? else { return Ok(None) };
     expiry::check_not_erased(ctx, &version)?;
-    let (cache, name) = (ctx.cache, format!("{version} {:?} {costs:?}", poll.extent));
+    let cache = ctx.cache;
+    let name = format!("{version} {:?} {costs:?}", poll.extent);
     let build = || -> Result<ShareTable> {
         let _slot = ROLL_LOADS.wait();
         Ok(ShareTable::new(&rolls::load_part(ctx, &poll.row.community_id, &version, &poll.extent)?, costs.clone()))
@@ -169,7 +170,8 @@ pub(crate) fn split_any_final_sum(ctx: &mut Context<'_>, poll: &Poll, item: usiz
         cost.name = format!("{}（含未经表决的 {} 元）", cost.name, Yuan(amount.saturating_sub(cost.amount)));
     }
     let costs = vec![Cost { amount, ..cost }];
-    let (cache, name) = (ctx.cache, format!("final {version} {:?} {costs:?}", poll.extent));
+    let cache = ctx.cache;
+    let name = format!("final {version} {:?} {costs:?}", poll.extent);
     cache.get_or_load(&name, || {
         let _slot = ROLL_LOADS.wait();
         let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.extent)?;

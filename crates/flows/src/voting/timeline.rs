@@ -132,7 +132,8 @@ pub(crate) fn load_phase_progress(ctx: &mut Context<'_>, poll: &Poll) -> Result<
             Some(PhaseProgress::Voting { turnout, required_turnout: least_participation(turnout.entitled) })
         }
         Phase::Closed => {
-            let (papers, count) = (paper::count(ctx.conn, id)?, paper::find_count(ctx.conn, id)?);
+            let papers = paper::count(ctx.conn, id)?;
+            let count = paper::find_count(ctx.conn, id)?;
             let papers_pending = papers > 0 && count.is_none_or(|count| count.sealed_at.is_none());
             let Progress { threshold, trustees, .. } = counting::progress(ctx, id)?;
             // Decryption needs every trustee who has an individual key, plus `threshold` holders of the joint key.

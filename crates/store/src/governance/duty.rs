@@ -83,7 +83,8 @@ pub fn list_filled_folders(conn: &mut Connection, folders: &[&str]) -> Result<Ve
 
 /// The published and the closed signed votes about the property company or the estate's rules.
 pub fn list_signed_votes(conn: &mut Connection, communities: &[&str]) -> Result<Vec<ListRow>> {
-    let ([procedure, management], content) = (ABOUT_RULES, named_lists::content);
+    let [procedure, management] = ABOUT_RULES;
+    let content = named_lists::content;
     let rows = named_lists::table
         .filter(named_lists::community_id.eq_any(communities))
         .filter(named_lists::state.eq_any([StoredListState::Published, StoredListState::Closed]))

@@ -105,7 +105,8 @@ pub struct RateLimit {
 /// Counts one request against the rate limit for `key`. Returns `None` if it is allowed, otherwise the time when it will be. If
 /// two requests create the counter concurrently, one fails with [`StoreError::Duplicate`] and can retry.
 pub fn consume_rate_limit(conn: &mut Connection, key: &str, now: Millis, limit: RateLimit) -> Result<Option<Millis>> {
-    let (period_start, interval_start) = (now.saturating_sub(limit.period), now.saturating_sub(limit.min_interval));
+    let period_start = now.saturating_sub(limit.period);
+    let interval_start = now.saturating_sub(limit.min_interval);
     let row = limits::code_limits.find(key).filter(limits::last_at.le(interval_start));
     let row_below_limit = row.filter(limits::began_at.gt(period_start)).filter(limits::sent.lt(limit.max));
     let increment = diesel::update(row_below_limit).set((limits::sent.eq(plus_one(limits::sent)), limits::last_at.eq(now)));

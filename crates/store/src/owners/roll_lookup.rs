@@ -27,7 +27,8 @@ pub fn delete(conn: &mut Connection, unit_ids: &[&str]) -> Result<()> {
 
 /// The units of any version that are found under one of these digests. A unit can come twice.
 pub fn list_units(conn: &mut Connection, digests: &[String]) -> Result<Vec<UnitRow>> {
-    let (mut ids, mut units) = (Vec::new(), Vec::new());
+    let mut ids = Vec::new();
+    let mut units = Vec::new();
     for digests in digests.chunks(BATCH_SIZE) {
         let found: Vec<String> =
             load_where_in!(conn, roll_lookups::table.select(roll_lookups::unit_id), roll_lookups::digest, digests);

@@ -67,7 +67,8 @@ pub fn list_ends_by_key(conn: &mut Connection, column: Column) -> Result<Vec<Str
 
 /// The first and the last id of a column.
 pub fn list_ends(conn: &mut Connection, column: Column) -> Result<Vec<String>> {
-    let ((table, name), mut ids) = (split_name(column), Vec::new());
+    let (table, name) = split_name(column);
+    let mut ids = Vec::new();
     for order in ["ASC", "DESC"] {
         let sql = format!("SELECT id AS value FROM {table} WHERE {name} IS NOT NULL ORDER BY id {order} LIMIT 1");
         let rows: Vec<TextRow> = diesel::sql_query(sql).load(conn)?;

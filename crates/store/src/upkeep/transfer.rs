@@ -117,7 +117,9 @@ fn copy_table(source: &mut SqliteConnection, target: &mut PgConnection, name: &s
         let sql = format!("INSERT INTO {table} SELECT * FROM json_populate_recordset(NULL::{table}, $1::json)");
         sql_query(sql).bind::<Text, _>(format!("[{}]", rows.join(","))).execute(target)
     };
-    let (mut checksum, mut batch, mut batch_bytes) = (Checksum::default(), Vec::new(), 0_usize);
+    let mut checksum = Checksum::default();
+    let mut batch = Vec::new();
+    let mut batch_bytes = 0_usize;
     let query = sql_query(format!("SELECT json_object({}) AS text FROM {table}", pairs.join(", ")));
     for row in query.load_iter::<TextRow, DefaultLoadingMode>(source)? {
         let TextRow { text } = row?;

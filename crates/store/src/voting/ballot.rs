@@ -47,7 +47,8 @@ pub fn index_by_digest(conn: &mut Connection, poll: &str, digest: &str) -> Resul
 pub fn digests_with_prefix(conn: &mut Connection, poll: &str, prefix: &str) -> Result<Vec<String>> {
     // Use a range, because `LIKE` would not use the index. The bounds are padded with hex digits instead of punctuation, because
     // PostgreSQL's collations do not sort punctuation in byte order.
-    let (first, last) = (format!("{prefix:0<64}"), format!("{prefix:f<64}"));
+    let first = format!("{prefix:0<64}");
+    let last = format!("{prefix:f<64}");
     let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::digest.between(first, last));
     Ok(rows.order(ballots::digest).select(ballots::digest).load(conn)?)
 }

@@ -106,7 +106,8 @@ pub struct FrozenNotice {
 pub fn list_frozen(conn: &mut Connection, community: &str) -> Result<Vec<FrozenNotice>> {
     let rows = notices::table.inner_join(polls::table.on(polls::id.eq(notices::poll_id)));
     let rows = rows.filter(polls::community_id.eq(community)).filter(notices::digest.is_not_null());
-    let (digest, frozen_at) = (notices::digest.assume_not_null(), notices::frozen_at.assume_not_null());
+    let digest = notices::digest.assume_not_null();
+    let frozen_at = notices::frozen_at.assume_not_null();
     let columns =
         (notices::id, notices::poll_id, digest, frozen_at, polls::public_since, polls::title, notices::kind, notices::corrects);
     Ok(rows.select(columns).load(conn)?)

@@ -30,7 +30,8 @@ pub(super) enum HttpsMode {
 }
 
 fn render_site(plan: &SetupPlan) -> String {
-    let (domain, upstream) = (&plan.domain, plan.local_address());
+    let domain = &plan.domain;
+    let upstream = plan.local_address();
     let bind = if domain.is_local() { "\tbind 127.0.0.1\n" } else { "" };
     let tls =
         if matches!(plan.https, HttpsMode::Files(_)) { format!("\ttls {CERTIFICATE} {CERTIFICATE}\n") } else { String::new() };

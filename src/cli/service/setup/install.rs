@@ -91,7 +91,8 @@ pub(super) fn write_files(dialogue: &Dialogue<'_>, machine: &Machine, plan: &Set
     if machine.is_real() && machine.find_user(USER).is_none() {
         add_user(dialogue.lang)?;
     }
-    let (owner, backups) = (machine.find_user(USER), plan.settings.get("YEPIAO_BACKUP_DIR"));
+    let owner = machine.find_user(USER);
+    let backups = plan.settings.get("YEPIAO_BACKUP_DIR");
     for folder in [HOME, "/var/lib/yepiao/secrets", "/var/lib/yepiao/scratch", backups] {
         machine.create_private_folder(folder, owner)?;
     }

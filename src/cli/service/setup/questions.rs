@@ -124,7 +124,8 @@ fn ask_certificate(dialogue: &Dialogue<'_>, machine: &Machine, domain: &Domain) 
         "请下载 Nginx 格式的证书，把两个文件传到服务器上。证书到期以前，用新的文件再运行一次 sudo yepiao setup。",
         "Download the certificate for Nginx and copy both files to the server. Before it expires, run sudo yepiao setup with new ones.",
     ])?;
-    let (lang, copy) = (dialogue.lang, machine.path(caddy::CERTIFICATE));
+    let lang = dialogue.lang;
+    let copy = machine.path(caddy::CERTIFICATE);
     let previous_answer = if copy.exists() { copy.to_string_lossy().into_owned() } else { String::new() };
     let label = ["证书文件（.pem 或 .crt）", "Certificate file (.pem or .crt)"];
     let chain = dialogue.ask("certificate", label, &previous_answer, |path| certificate::read_chain(path, domain, lang))?;
@@ -230,7 +231,8 @@ fn ask_alert_url(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Un
         "Which group chat gets alerts? An empty SMS account cannot send its own alert. Add a robot to a WeCom, DingTalk or Feishu \
          group (keyword: 业票) and paste its address; Enter skips it.",
     ])?;
-    let (saved_url, stand_in) = (plan.settings.get(ALERT_VARIABLE), dialogue.pick(ALERT_URL_IS_SET));
+    let saved_url = plan.settings.get(ALERT_VARIABLE);
+    let stand_in = dialogue.pick(ALERT_URL_IS_SET);
     let parse = |answer: &str| match answer.trim() {
         "" => Ok(String::new()),
         answer if answer == stand_in => Ok(saved_url.to_owned()),

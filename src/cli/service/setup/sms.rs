@@ -255,7 +255,8 @@ fn find_template_set(dialogue: &Dialogue<'_>, settings: &SettingsFile) -> Result
 
 /// Prints each template in the format of the provider's console, and asks for its id. Returns the ids as `name=id,name=id`.
 fn ask_template_ids(dialogue: &Dialogue<'_>, plan: &SetupPlan, provider: Provider) -> Result<String, Unusable> {
-    let (lang, previous_answer) = (dialogue.lang, typed::remove_spaces(plan.settings.get("YEPIAO_SMS_TEMPLATE_IDS")));
+    let lang = dialogue.lang;
+    let previous_answer = typed::remove_spaces(plan.settings.get("YEPIAO_SMS_TEMPLATE_IDS"));
     let ask_id = |name: &str| {
         let previous_answer =
             previous_answer.split(',').find_map(|entry| entry.strip_prefix(name)?.strip_prefix('=')).unwrap_or_default();

@@ -49,7 +49,8 @@ pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Vec<u8>
     }
     let valid = u64::from(plan.papers);
     // Somebody asked for paper and then voted electronically; a few sheets were left over.
-    let (outstanding, unused) = (valid.div_euclid(5), 10);
+    let outstanding = valid.div_euclid(5);
+    let unused = 10;
     let issued = valid.saturating_add(outstanding);
     sheet.serials = Serials {
         printed: issued.saturating_add(unused),
@@ -104,7 +105,8 @@ pub(super) fn decrypt<W: io::Write>(
     let mut strong = Vec::new();
     for (number, x) in &poll.trustees.deciders {
         let mut rng = source.of("share", *number);
-        let (first, second) = (make_share(phi, x, people, &mut rng), make_share(phi, x, area, &mut rng));
+        let first = make_share(phi, x, people, &mut rng);
+        let second = make_share(phi, x, area, &mut rng);
         let owner = usize::try_from(*number).map_err(Failure::own)?;
         let [people_event, area_event] = events;
         let decryption = Decryption {

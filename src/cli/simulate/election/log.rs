@@ -64,7 +64,8 @@ impl Log {
             Act::Paper { voter } => (voter, Channel::Paper),
             Act::Void { voter } => {
                 let voided = *self.first.get(&voter).ok_or_else(|| Failure::own("no ballot to take out"))?;
-                let (reason, authority) = ("本人说没有投过".to_owned(), "筹备组组长".to_owned());
+                let reason = "本人说没有投过".to_owned();
+                let authority = "筹备组组长".to_owned();
                 return self.append(time, Entry::Void { voided, reason, authority }).map(drop);
             }
         };

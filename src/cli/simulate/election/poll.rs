@@ -77,10 +77,14 @@ impl Poll {
         let list = |weight: fn(&Voter) -> u64| {
             CredentialList::to_json(&voters.iter().map(|voter| (voter.encoding, weight(voter))).collect::<Vec<_>>())
         };
-        let (people_list, area_list) = (list(|_| 1)?, list(|voter| voter.area)?);
+        let people_list = list(|_| 1)?;
+        let area_list = list(|voter| voter.area)?;
         let key = |role| SigningKey::from_seed(&source.bytes(role)).map_err(Failure::own);
-        let (log, receipt, certificate, paper, witness) =
-            (key("log key")?, key("receipt key")?, key("certificate key")?, key("paper key")?, key("witness key")?);
+        let log = key("log key")?;
+        let receipt = key("receipt key")?;
+        let certificate = key("certificate key")?;
+        let paper = key("paper key")?;
+        let witness = key("witness key")?;
         let end = close.seconds().saturating_mul(1000);
         let opening = Opening {
             uuid: uuid.clone(),

@@ -156,7 +156,8 @@ fn conclude(verdict: Verdict, checked: &Checked, evidence: &Evidence) -> Text<[&
 
 fn add_board(sheet: &mut Sheet, board: &CheckedBoard) {
     let lang = sheet.lang;
-    let (number, time) = (board.number, format_time(board.posted_at, lang));
+    let number = board.number;
+    let time = format_time(board.posted_at, lang);
     let [state_zh, state_en] = match &board.entry {
         Some(entry) => {
             sheet.subject = format!("{} {}", shorten(&entry.signature), shorten(&entry.title));
@@ -186,7 +187,8 @@ fn add_board(sheet: &mut Sheet, board: &CheckedBoard) {
 
 fn add_restores(sheet: &mut Sheet, [zh, en]: Text, times: &[i64]) {
     let Some(last) = times.last() else { return };
-    let (count, time) = (times.len(), format_time(*last, sheet.lang));
+    let count = times.len();
+    let time = format_time(*last, sheet.lang);
     sheet.notes.push(sheet.lang.select([
         format!("系统声明{zh}从备份恢复过 {count} 次，最近一次在 {time}；备份以后、恢复以前的内容丢失了。"),
         format!(
@@ -196,11 +198,13 @@ fn add_restores(sheet: &mut Sheet, [zh, en]: Text, times: &[i64]) {
 }
 
 fn add_list(sheet: &mut Sheet, list: &CheckedList) {
-    let (lang, end) = (sheet.lang, &list.end);
+    let lang = sheet.lang;
+    let end = &list.end;
     let title =
         list.wording.as_ref().map_or(lang.pick("（内容已撤下）", "(text taken down)"), |wording| wording.title.as_str());
     sheet.subject = format!("{} {}", shorten(&end.estate), shorten(title));
-    let (count, time) = (list.hashes.len(), format_time(end.ended_at, lang));
+    let count = list.hashes.len();
+    let time = format_time(end.ended_at, lang);
     let [state_zh, state_en] =
         if end.totals.is_some() { ["结束", "closed"] } else { ["取消，没有结果", "cancelled without a result"] };
     let text = [
@@ -209,7 +213,8 @@ fn add_list(sheet: &mut Sheet, list: &CheckedList) {
     ];
     add_finding(sheet, Status::Passed, ["签名册", "List"], text);
     if end.joined > 0 {
-        let (count, time) = (end.joined, format_time(end.proved_from, lang));
+        let count = end.joined;
+        let time = format_time(end.proved_from, lang);
         sheet.notes.push(lang.select([
             format!("前 {count} 份答复收到得更早，只能证明它们从 {time} 起没有改过。"),
             format!("The lines up to number {count} are older than the receipts: they are proved only from {time} on."),
@@ -271,7 +276,9 @@ fn name_option(list: &CheckedList, question: usize, option: usize, lang: Languag
 
 fn add_kept(sheet: &mut Sheet, checked: &Checked, kept: &Kept, outcome: Outcome) {
     let lang = sheet.lang;
-    let (number, time, [zh, en]) = (kept.number(), format_time(kept.time(), lang), words::describe_outcome(kept, outcome));
+    let number = kept.number();
+    let time = format_time(kept.time(), lang);
+    let [zh, en] = words::describe_outcome(kept, outcome);
     let status = match outcome.verdict() {
         Verdict::Valid => Status::Passed,
         Verdict::Incomplete => Status::Impossible,

@@ -78,7 +78,8 @@ pub(in crate::cli) fn describe_losses(record: &AuditedRecord, lang: Language) ->
 /// That the log lost entries, and what that means for the voters.
 fn loss(loss: &Loss, lang: Language) -> String {
     let Loss { index, kept, size, .. } = loss;
-    let (entries, last) = (size.saturating_sub(*kept), size.saturating_sub(1));
+    let entries = size.saturating_sub(*kept);
+    let last = size.saturating_sub(1);
     match lang {
         Language::Chinese => format!(
             "服务器从备份恢复过，丢了 {entries} 条记录（原来的第 {kept} 条到第 {last} 条，见第 {index} 条）。这期间投的票没有计入，除非那位业主\
@@ -93,7 +94,8 @@ fn loss(loss: &Loss, lang: Language) -> String {
 
 /// How many lost ballots are proved by receipts, and how much of them is missing from the result.
 fn lost_votes(LostVotes { receipts, uncounted }: LostVotes, lang: Language) -> String {
-    let (people, area) = (uncounted.people, SquareMetres(uncounted.area));
+    let people = uncounted.people;
+    let area = SquareMetres(uncounted.area);
     match lang {
         Language::Chinese => format!("业主交回了 {receipts} 份丢失选票的回执。其中 {people} 人（{area} 平方米）没有票计入结果。"),
         Language::English => format!(
@@ -137,7 +139,8 @@ pub(super) fn lost(record: &AuditedRecord, loss: &Loss, receipt: &Receipt, lang:
 }
 
 fn why(void: &LoggedVoid, lang: Language) -> String {
-    let (reason, authority) = (printable(&void.reason, TEXT), printable(&void.authority, TEXT));
+    let reason = printable(&void.reason, TEXT);
+    let authority = printable(&void.authority, TEXT);
     match lang {
         Language::Chinese => format!("理由：{reason}。决定人：{authority}"),
         Language::English => format!("Reason: {reason}. Decided by: {authority}"),

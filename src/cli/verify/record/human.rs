@@ -66,7 +66,8 @@ impl RecordPage<'_> {
             facts.push((lang.pick("选举校验码", "Fingerprint"), fingerprint.clone()));
         }
         if let Some(rules) = &self.report.remarks.rules {
-            let (open, close) = (lang.pick("（", " ("), lang.pick("）", ")"));
+            let open = lang.pick("（", " (");
+            let close = lang.pick("）", ")");
             facts.push((lang.pick("规则", "Rules"), format!("{}{open}{}{close}", printable(&rules.name, TEXT), rules.id)));
         }
         facts.push((lang.pick("进度", "Stage"), record_stage(self.report.stage, lang).to_owned()));
@@ -244,7 +245,8 @@ impl RecordPage<'_> {
             let last = lines.pop().unwrap_or_default();
             lines.iter().for_each(|line| text.push_str(&format!("    {line}\n")));
             let square = SquareMetres(both.area).to_string();
-            let (owners, metres) = (lang.pick("人", "people"), lang.pick("㎡", "m²"));
+            let owners = lang.pick("人", "people");
+            let metres = lang.pick("㎡", "m²");
             text.push_str(&format!("    {}  {:>people$} {owners}  {square:>area$} {metres}\n", pad(&last, names), both.people));
         }
         for sentence in item.sentences() {

@@ -71,7 +71,10 @@ fn window(report: &RecordReport, lang: Language) -> Option<String> {
     const HOUR: u64 = 3_600_000;
     let window = report.remarks.window.filter(|window| !window.kept)?;
     let hours = window.until.saturating_sub(window.from).div_euclid(HOUR);
-    let (days, hours, least, most) = (hours.div_euclid(24), hours.rem_euclid(24), window.days.min, window.days.max);
+    let days = hours.div_euclid(24);
+    let hours = hours.rem_euclid(24);
+    let least = window.days.min;
+    let most = window.days.max;
     Some(match lang {
         Language::Chinese => {
             format!("投票历时 {days} 天 {hours} 小时，规则是 {least} 到 {most} 天：应有公布过的理由，请查公告。")
@@ -90,7 +93,8 @@ fn parking(report: &RecordReport, lang: Language) -> Option<String> {
         Language::Chinese => format!("{} 人、{} ㎡", weight.people, SquareMetres(weight.area)),
         Language::English => format!("{} owners with {} m²", weight.people, SquareMetres(weight.area)),
     };
-    let (with, without) = (figures(totals.with_parking), figures(totals.without_parking));
+    let with = figures(totals.with_parking);
+    let without = figures(totals.without_parking);
     Some(match (lang, totals.parking_counts) {
         (Language::Chinese, true) => format!("车位计入面积，全体是 {with}；不计入则是 {without}。本次按规则计入。"),
         (Language::Chinese, false) => format!("车位不计入面积，全体是 {without}；计入则是 {with}。本次按规则不计入。"),
@@ -113,7 +117,8 @@ fn uncosigned(report: &RecordReport, lang: Language) -> Option<String> {
 /// What is only assumed is never shown as law.
 fn assumed(report: &RecordReport, lang: Language) -> Option<String> {
     let assumed = &report.remarks.rules.as_ref()?.assumed;
-    let (count, keys) = (assumed.len(), assumed.join(lang.pick("、", ", ")));
+    let count = assumed.len();
+    let keys = assumed.join(lang.pick("、", ", "));
     (count > 0).then(|| match lang {
         Language::Chinese => format!("规则里有 {count} 项没有法律出处，是假定的：{keys}。"),
         Language::English => format!("{count} values of the rules are assumed, not found in any law: {keys}."),
@@ -169,7 +174,8 @@ fn unique(report: &RecordReport, lang: Language) -> Option<String> {
 
 /// What the totals show of choices, a paragraph each.
 pub(in crate::cli) fn describe_exposure(record: &AuditedRecord, lang: Language) -> Vec<String> {
-    let (exposed, log) = (record.totals.count_exposed(), record.report.log);
+    let exposed = record.totals.count_exposed();
+    let log = record.report.log;
     let channels = [
         (lang.pick("用手机", "by phone"), log.counting, exposed.electronic),
         (lang.pick("用纸质选票", "on paper"), log.papers, exposed.paper),
@@ -231,7 +237,8 @@ fn shown(exposed: &ExposedChoice, outcome: &Decision, lang: Language) -> String 
 
 /// The second tally, never to be taken for the result.
 pub(super) fn second(second: &SecondTally, lang: Language) -> String {
-    let (people, area) = (second.silent.people, SquareMetres(second.silent.area));
+    let people = second.silent.people;
+    let area = SquareMetres(second.silent.area);
     let intro = match lang {
         Language::Chinese => format!(
             "规则里写明不表决的计入多数，所以另计一次。没有表决的业主 {people} 人、面积 {area} ㎡；只有送达有证明、事先告知过后果的才能这样算，\

@@ -117,7 +117,8 @@ fn describe_credentials(report: &RecordReport) -> [Text; 2] {
 
 /// The checks in four groups.
 fn list_groups(report: &RecordReport, lang: Language) -> Vec<Finding> {
-    let (online, paper) = (report.log.counting, report.log.papers);
+    let online = report.log.counting;
+    let paper = report.log.papers;
     let ballots = lang.select([
         format!("网上 {online} 张逐张验过，纸质 {paper} 张票数相符，没有重复计入。"),
         format!("Each of {online} electronic ballots was checked, {paper} papers add up, and nobody counts twice."),

@@ -149,10 +149,12 @@ struct BoardTakeDown {
 struct BoardDefaults {
     /// The suggested signer.
     signer: Convener,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     last_accounts: Option<LastAccounts>,
     /// The period whose accounts are due. Missing if none are.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     due_accounts: Option<BoardPeriod>,
     /// The approved projects whose final cost can be split between the units.
     works: Vec<ApprovedProject>,
@@ -160,7 +162,8 @@ struct BoardDefaults {
     relayed: Vec<RelayedSigner>,
     /// The name with which the street office signs.
     street_signature: String,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     adopted_rules: Option<AdoptedRules>,
 }
 
@@ -250,7 +253,8 @@ fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAn
             relayed.extend(mark.map(|by| RelayedSigner { signer, by }));
         }
         let signer = board::suggest_signer(ctx, access.community())?;
-        let (estate, last_accounts) = (communities::get(ctx, &access)?, LastAccounts::find(ctx, access.community())?);
+        let estate = communities::get(ctx, &access)?;
+        let last_accounts = LastAccounts::find(ctx, access.community())?;
         let street_signature = relay::name_signer(ctx, &estate, Convener::StreetOffice)?;
         let due_accounts = duties::find_due_accounts(ctx, &estate)?.map(BoardPeriod::from);
         let adopted_rules = duties::find_unposted_rules(ctx, &estate.id)?.map(|(title, text)| AdoptedRules { title, text });
@@ -291,7 +295,8 @@ fn print_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
-        let (community, entry) = (communities::get(ctx, &access)?, board::load_entry(ctx, access.community(), &path.entry)?);
+        let community = communities::get(ctx, &access)?;
+        let entry = board::load_entry(ctx, access.community(), &path.entry)?;
         Ok(reply::page(&render_entry(ctx, &service, &community, &entry)?.to_html()))
     })
 }
@@ -307,7 +312,8 @@ fn take_entry_down(call: Call, path: PathParams<EntryPath>, body: Body<BoardTake
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let BoardTakeDown { only_files, ground, reason } = body.read()?;
-        let (id, scope) = (path.entry.clone(), if only_files { Scope::Files } else { Scope::Text });
+        let id = path.entry.clone();
+        let scope = if only_files { Scope::Files } else { Scope::Text };
         take_downs::take_down(ctx, &access, &Request { subject: Subject::Entry, id, part: 0, scope, ground, reason })?;
         let entry = board::load_entry(ctx, access.community(), &path.entry)?;
         reply::json(200, &BoardEntry::new(ctx, entry)?)

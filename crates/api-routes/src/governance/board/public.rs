@@ -52,20 +52,25 @@ struct PublicEstate {
     name: String,
     address: String,
     /// The number of owners on the newest roll. Missing without a roll.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     owners: Option<u64>,
     /// The number of buildings on the newest roll. Missing without a roll.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     buildings: Option<usize>,
     /// The estate's public polls, newest first.
     polls: Vec<EstatePoll>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     last_accounts: Option<LastAccounts>,
     /// The restores of the last year, oldest first. Missing if there was none.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     lost_periods: Option<Vec<LostPeriod>>,
     /// The day by which the staff answer a change of number that is asked for now.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = Date)]
     phone_change_due: Option<String>,
 }
 
@@ -95,10 +100,12 @@ struct EstatePoll {
     title: String,
     state: Phase,
     /// When the voting begins. Missing until the date is announced.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     opens: Option<String>,
     /// When the voting ends. Missing until the date is announced.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     closes: Option<String>,
     /// Whether the time for voting has passed without its opening. The state stays `announced` until the poll is cancelled.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -109,7 +116,8 @@ struct EstatePoll {
     #[schema(required = false)]
     start_delayed: bool,
     /// After a late notice: the day after its period, on which the chair can begin the voting.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = Date)]
     expected_start: Option<String>,
     /// Whether the count has left every question undecided. Such a poll becomes final too, but has nothing to file.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -126,7 +134,8 @@ struct EstatePoll {
 fn list_estates(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let page = query.page();
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let to_view = |Community { id, name, address, .. }| EstateInList { id, name, address };
         let rows = communities::public_page(ctx, query.q.as_deref(), &after, limit)?;
         let page = Page::new(rows, limit, |estate| [estate.id.clone()], to_view);

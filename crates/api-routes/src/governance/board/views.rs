@@ -43,7 +43,8 @@ pub(super) struct BoardQuery {
 impl BoardQuery {
     pub(super) fn load_page(&self, ctx: &mut Context<'_>, community: &str) -> Result<Page<BoardFeedItem>> {
         let page = PageQuery::new(self.cursor.clone(), self.limit.clone());
-        let (limit, [at, tie_breaker]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [at, tie_breaker] = page.after_key()?;
         let kind = self.kind.as_deref().map(|word| fields::parse_enum("kind", word)).transpose().map_err(Error::from)?;
         let before = (parse_cursor_key(&at, Millis::MAX)?, tie_breaker);
         let items = feed::list_feed_page(ctx, community, kind, &before, usize::try_from(limit).unwrap_or(0))?;
@@ -56,17 +57,20 @@ impl BoardQuery {
 #[schema(as = BoardLine)]
 pub(super) struct BoardFeedItem {
     /// The entry's id. Missing for a poll's notice.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     id: Option<String>,
     /// For a poll's notice, the poll's id. Missing until the poll has a public page.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     poll: Option<String>,
     kind: EntryKind,
     state: EntryState,
     /// Empty if the entry was taken down, unless the service wrote it.
     title: String,
     /// For a poll's notice, the poll's title. Present with `poll`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     poll_title: Option<String>,
     /// Whether it is the notice of a poll's result, or a correction of that.
     poll_result: bool,
@@ -78,15 +82,18 @@ pub(super) struct BoardFeedItem {
     /// Whether a later correction replaces this item.
     corrected: bool,
     /// Who wrote the entry. Missing for a poll's notice.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     origin: Option<Origin>,
     /// The role that entered it in the name of another body (代录).
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
     /// Whether the staff typed an entry that reads like the result of a vote.
     typed_result: bool,
     /// The body that signs a typed entry with `relayed_by`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     signer: Option<String>,
 }
 
@@ -231,22 +238,27 @@ struct BoardContent {
     signature: String,
     /// The posting date, formatted for printing.
     date: String,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     period: Option<BoardPeriod>,
     /// Empty once the files are taken down.
     annexes: Vec<Annex>,
     /// The digests of the documents that the entry refers to.
     names: Vec<String>,
     /// A route on the estate's page that shows more details, without the leading `#/`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     link: Option<String>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     accounts: Option<BoardAccounts>,
     /// The closing balance of the previous period. Present only if it differs from `opening`, because that period was corrected
     /// or posted later.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     previous_closing: Option<i64>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     settlement: Option<BoardSettlement>,
 }
 
@@ -275,23 +287,30 @@ struct BoardFigures {
     title: String,
     /// The totals of a named list, or the votes of a meeting. Otherwise empty.
     text: String,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     period: Option<BoardPeriod>,
     /// A route on the estate's page that shows more details, without the leading `#/`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     link: Option<String>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     accounts: Option<BoardAccounts>,
     /// The closing balance of the previous period, if it differs from `opening`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     previous_closing: Option<i64>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     settlement: Option<BoardSettlement>,
 }
 
 impl BoardFigures {
     fn new(Remainder { title, text, link, period, accounts, settlement }: Remainder, previous_closing: Option<i64>) -> Self {
-        let (period, accounts, settlement) = (period.map(Into::into), accounts.map(Into::into), settlement.map(Into::into));
+        let period = period.map(Into::into);
+        let accounts = accounts.map(Into::into);
+        let settlement = settlement.map(Into::into);
         Self { title, text, period, link, accounts, previous_closing, settlement }
     }
 }
@@ -308,33 +327,41 @@ pub(super) struct BoardEntry {
     digest: String,
     #[schema(format = DateTime)]
     posted_at: String,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     taken_down_at: Option<String>,
     /// The id of the entry that this one replaces.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     corrects: Option<String>,
     /// The id of the entry that replaces this one.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     corrected_by: Option<String>,
     /// Missing if the entry was taken down.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     content: Option<BoardContent>,
     /// Who wrote the entry: the staff (`typed`), or the service. A `result` and a `setting` can be neither corrected nor
     /// taken down.
     origin: Origin,
     /// The role that entered it in the name of another body (代录).
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
     /// Whether the staff typed an entry that reads like the result of a vote.
     typed_result: bool,
     /// Present if the entry or its files were taken down.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     taken_down: Option<TakeDownMark>,
     /// What stays public of an entry that was taken down.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     remainder: Option<BoardFigures>,
     /// The accounts or the final cost as they were first posted, if this correction has other figures.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     first_figures: Option<BoardFigures>,
 }
 

@@ -40,7 +40,8 @@ pub(super) fn routes(router: &mut Router) {
 fn list_company_staff(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeStaff)?;
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let rows = company::list_accounts(ctx, &access, &after, limit)?;
         let to_item = |CompanyAccount { id, login, name }: CompanyAccount| CompanyStaffMember { account: id, login, name };
         reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], to_item))

@@ -71,10 +71,12 @@ struct StaffIssue {
     #[serde(flatten)]
     public: PublicIssue,
     /// The reporter's masked name, for example `王**`. The property company does not get it.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     name: Option<String>,
     /// When the reporter last added to the text, if they did.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     added_at: Option<String>,
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
@@ -106,7 +108,8 @@ struct IssueDetails {
     photos: Vec<String>,
     /// The deadline that applies if the issue disputes information which the property company has disclosed. Missing unless local
     /// law sets such a deadline.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     disclosure_due: Option<DueDay>,
 }
 
@@ -157,7 +160,8 @@ pub(super) fn routes(router: &mut Router) {
 }
 
 fn to_staff_issue(access: &IssueAccess, issue: IssueProgress) -> StaffIssue {
-    let (name, version) = ((!access.is_company()).then(|| issue.row.masked_name.clone()), issue.row.version);
+    let name = (!access.is_company()).then(|| issue.row.masked_name.clone());
+    let version = issue.row.version;
     let added_at = issue.added_at.map(to_rfc3339);
     StaffIssue { public: issue.into(), name, added_at, version }
 }
@@ -180,7 +184,8 @@ fn list_issues(call: Call, path: PathParams<CommunityPath>, query: QueryParams<I
             links::check_list_exists(ctx, access.community(), list)?;
         }
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
-        let (limit, [before]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [before] = page.after_key()?;
         let filter = (query.list.as_deref(), query.closed);
         let (rows, count) = issues::list_staff_page(ctx, &access, filter, parse_cursor_key(&before, i64::MAX)?, limit)?;
         let page = build_issue_page(ctx, rows, limit, |issue| to_staff_issue(&access, issue))?;
@@ -253,7 +258,8 @@ fn assign_issue(call: Call, path: PathParams<IssuePath>, body: Body<IssueAssignm
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let staff = access::authorize(ctx, caller, &path.community, Right::HandleIssues)?;
         let access = IssueAccess::from(&staff);
-        let (row, version) = (handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?, version?);
+        let row = handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?;
+        let version = version?;
         let IssueAssignment { summary, party, due } = body.read()?;
         let row = handle::assign_issue(ctx, &staff, row, version, &Assignment { summary, party, due })?;
         respond_with_issue(ctx, &access, row)
@@ -286,7 +292,8 @@ fn reply_to_issue(call: Call, path: PathParams<IssuePath>, body: Body<NewIssueRe
 fn take_down_issue_reply(call: Call, path: PathParams<IssueReplyPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let staff = access::authorize(ctx, caller, &path.community, Right::HandleIssues)?;
-        let (id, part) = (path.issue.clone(), parse_number(&path.reply)?);
+        let id = path.issue.clone();
+        let part = parse_number(&path.reply)?;
         let request = Request { subject: Subject::Issue, id, part, scope: Scope::Text, ground: None, reason: String::new() };
         take_downs::take_down(ctx, &staff, &request)?;
         Ok(reply::no_content())

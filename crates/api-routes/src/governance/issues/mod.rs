@@ -43,7 +43,8 @@ fn parse_number<T: std::str::FromStr>(text: &str) -> Result<T, Error> {
 struct PublicIssue {
     number: i64,
     /// The id of the named list, if the issue is an objection to one.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     list: Option<String>,
     /// When the issue was raised.
     #[schema(format = DateTime)]
@@ -51,22 +52,27 @@ struct PublicIssue {
     /// `new` until the staff accept the issue. An objection to a list is unresolved until it is `closed`.
     state: IssueState,
     /// When the objector withdrew the objection. It is then `closed`, and lacks `summary` and `party` if it was never accepted.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     withdrawn_at: Option<String>,
     /// A summary written by the staff. Missing while the issue is `new`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     summary: Option<String>,
     /// Present if the staff have replaced the summary.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     summary_replaced: Option<TakeDownMark>,
     /// The responsible party. Missing while the issue is `new`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     party: Option<Party>,
     /// The deadline for the answer.
     #[schema(format = Date)]
     due: String,
     /// The deadline that the issue had when it was raised. Present only if the staff have changed it.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = Date)]
     first_due: Option<String>,
     overdue: bool,
     /// Whether it still waits for its answer after `first_due`. Moving the deadline does not end that.
@@ -87,13 +93,16 @@ struct IssueReply {
     /// Whether the staff entered the reply on behalf of a party that they do not speak for (代录).
     relayed: bool,
     /// The role that entered a relayed reply.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
     /// Says who took the text down, and when.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     taken_down: Option<TakeDownMark>,
     /// Missing if the staff took the text down.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     text: Option<String>,
     /// Whether this reply closed the issue.
     closes: bool,
@@ -107,7 +116,8 @@ struct IssueLink {
     /// The stage of the linked item. In the stage `preparing`, only the staff can see the item.
     stage: LinkStage,
     /// For a meeting, the id of its newest board entry: the agenda, the resolutions or the cancellation.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     entry: Option<String>,
 }
 
@@ -121,7 +131,8 @@ struct IssueCounts {
     waiting: i64,
     closed: i64,
     /// Among the objections to one list, the number that were withdrawn, if any. `closed` includes them.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     withdrawn: Option<i64>,
 }
 

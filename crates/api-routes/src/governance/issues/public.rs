@@ -92,12 +92,14 @@ pub(super) fn routes(router: &mut Router) {
     responses((status = 200, description = "A page, newest first", body = PublicIssues)))]
 fn list_public_issues(call: Call, path: PathParams<CommunityPath>, query: QueryParams<PublicIssueQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
-        let (community, list) = (communities::load_public(ctx, &path.community)?.id, query.list.as_deref());
+        let community = communities::load_public(ctx, &path.community)?.id;
+        let list = query.list.as_deref();
         if let Some(list) = list {
             links::check_list_is_public(ctx, &community, list)?;
         }
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
-        let (limit, [before]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [before] = page.after_key()?;
         let rows = issues::list_public_page(ctx, &community, list, parse_cursor_key(&before, i64::MAX)?, limit)?;
         let page = build_issue_page(ctx, rows, limit, PublicIssue::from)?;
         reply::json(200, &PublicIssues { page, count: issues::count_issues(ctx, &community, list)?.into() })
@@ -147,8 +149,10 @@ async fn raise_issue(call: Call, path: PathParams<CommunityPath>, body: Body<Iss
     responses((status = 204, description = "Stored")))]
 async fn add_issue_photo(call: Call, path: PathParams<IssuePath>, payload: Payload) -> Answer {
     call.check_attempt_limit()?;
-    let (path, secret) = (path.into_inner(), call.secret());
-    let (path_copy, secret_copy) = (path.clone(), secret.clone());
+    let path = path.into_inner();
+    let secret = call.secret();
+    let path_copy = path.clone();
+    let secret_copy = secret.clone();
     let number = call
         .query_anonymous_value(move |ctx| {
             Ok(raise::authorize_photo_upload(ctx, &path_copy.community, parse_number(&path_copy.issue)?, &secret_copy)?.number)

@@ -17,17 +17,20 @@ pub(super) struct ListComment {
     /// The comment's number, from 1, in order of arrival.
     number: i64,
     /// The number of the paragraph, from 1. Missing if the comment is about the whole draft.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     paragraph: Option<i64>,
     /// The staff and the author get the original text. Everybody else gets the published text.
     text: String,
     /// When the comment was made.
     #[schema(format = DateTime)]
     at: String,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     answer: Option<ListCommentAnswer>,
     /// Present if the published text or the answer was taken down.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     taken_down: Option<TakeDownMark>,
 }
 
@@ -36,7 +39,8 @@ pub(super) struct ListComment {
 struct ListCommentAnswer {
     /// Whether the comment was adopted (采纳).
     adopted: bool,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     reason: Option<String>,
     /// The published text of the comment.
     text: String,

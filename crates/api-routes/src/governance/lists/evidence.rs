@@ -24,7 +24,8 @@ struct ListReceiptStatus {
     /// The hash of leaf 0, in hexadecimal.
     opening: String,
     /// The hash of the line with the receipt's number, in hexadecimal. Missing if there is no such line.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     line: Option<String>,
     restores: Vec<ListRestore>,
 }

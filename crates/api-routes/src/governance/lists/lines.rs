@@ -28,7 +28,8 @@ use yepiao_store::base::file::{File, StoredMediaType};
 #[serde(deny_unknown_fields)]
 pub(super) struct ListRemark {
     /// The number of the draft's paragraph, from 1. Missing if the comment is about the whole text.
-    #[cfg_attr(true, serde(default, skip_serializing_if = "Option::is_none"), schema(nullable = false, minimum = 1))]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, minimum = 1)]
     paragraph: Option<u32>,
     #[schema(max_length = 1000)]
     text: String,
@@ -121,13 +122,16 @@ struct ListHousehold {
     has_phone: bool,
     answered: bool,
     /// How the voter's valid response was collected.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     way: Option<Way>,
     /// When the voter's valid response was signed.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     at: Option<String>,
     /// How the withdrawal was collected, if the voter's last line is one.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     withdrawn: Option<Way>,
 }
 
@@ -136,7 +140,8 @@ impl From<Household> for ListHousehold {
         let first_unit = units.first().cloned().map(|unit| (unit.building, unit.stair, unit.room));
         let (building, stair, room) = first_unit.unwrap_or_default();
         let (way, at) = answered.map(|(way, at)| (way, to_rfc3339(at))).unzip();
-        let (units, answered) = (convert_all(units), answered.is_some());
+        let units = convert_all(units);
+        let answered = answered.is_some();
         Self { voter: key, building, stair, room, units, name: masked_name, area, has_phone, answered, way, at, withdrawn }
     }
 }
@@ -171,7 +176,8 @@ struct LineEntryResult {
     told: bool,
     household: ListHousehold,
     /// The receipt, which the owner can also fetch with a pass.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     receipt: Option<ListReceipt>,
 }
 
@@ -194,7 +200,8 @@ struct ListLine {
     withdraws: bool,
     /// Whether the staff have corrected the line as a typing mistake.
     mistyped: bool,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     comment: Option<ListRemark>,
     way: Way,
     /// When the owner signed.
@@ -206,15 +213,19 @@ struct ListLine {
     /// Whether the line counts. `replaced`: another line of the voter stands. `lapsed`: the signer no longer owns the flat.
     status: Status,
     marks: Vec<LineMark>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     signature: Option<String>,
     /// The id of the scan.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     scan: Option<String>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     agent: Option<String>,
     /// The name of the staff member who entered the line.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     entered_by: Option<String>,
 }
 
@@ -327,7 +338,8 @@ fn enter_line(call: Call, path: PathParams<ListPath>, body: Body<NewListLine>) -
         let id = new_line.id.clone();
         let LineEntryOutcome { counts, is_owner_notified, household, receipt } =
             entry::enter_line(ctx, &access, &list, &voter, new_line, is_correction)?;
-        let (household, receipt) = (household.into(), receipt.map(ListReceipt::from));
+        let household = household.into();
+        let receipt = receipt.map(ListReceipt::from);
         reply::json(200, &LineEntryResult { id, counts, told: is_owner_notified, household, receipt })
     })
 }
@@ -354,7 +366,8 @@ async fn list_lines(call: Call, path: PathParams<ListPath>) -> Answer {
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The PDF or picture"),
     responses((status = 201, description = "Stored", body = ListScan)))]
 async fn upload_scan(call: Call, path: PathParams<ListPath>, payload: Payload) -> Answer {
-    let (community, id) = (path.community.clone(), path.list.clone());
+    let community = path.community.clone();
+    let id = path.list.clone();
     let access_check = call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &community, Right::EnterLines)?;
         Ok(lists::load_for_staff(ctx, &access, &id).map(drop)?)

@@ -59,8 +59,11 @@ struct NewNamedList {
 impl NewNamedList {
     fn into_parts(self) -> (Purpose, Content) {
         let Self { purpose, title, text, extent, annexes, questions, subject, convener, days } = self;
-        let (extent, annexes, questions) = (convert_all(extent), convert_all(annexes), convert_all(questions));
-        let (convener, days) = (convener.unwrap_or_default(), days.unwrap_or(DEFAULT_DAYS));
+        let extent = convert_all(extent);
+        let annexes = convert_all(annexes);
+        let questions = convert_all(questions);
+        let convener = convener.unwrap_or_default();
+        let days = days.unwrap_or(DEFAULT_DAYS);
         (purpose, Content { title, text, extent, annexes, questions, subject, convener, days })
     }
 }

@@ -58,7 +58,8 @@ struct MyParticipation {
     /// The area in 0.01 m².
     area: u64,
     /// The latest response, even if a co-owner or the staff entered it.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     line: Option<MyResponse>,
     /// The owner's comments on a draft.
     comments: Vec<ListComment>,
@@ -68,7 +69,8 @@ struct MyParticipation {
     /// Whether the owner was taken off the roll between the publication and the deadline. The response then does not count.
     left_out: bool,
     /// What these flats pay of a signed vote's cost, in fen (0.01 yuan). Only in a GET, with shares.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     share: Option<u64>,
 }
 
@@ -79,7 +81,8 @@ struct MyResponse {
     answers: Vec<Option<usize>>,
     /// For each question, the indexes of all chosen options. Of several, `answers` has only the first.
     choices: Vec<Vec<usize>>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     comment: Option<ListRemark>,
     way: Way,
     /// When the owner signed.
@@ -93,7 +96,8 @@ struct MyResponse {
 impl From<RankedLine> for MyResponse {
     fn from(RankedLine { row, content, marks, .. }: RankedLine) -> Self {
         let Response { answers, comment, is_withdrawal } = content.statement;
-        let (comment, at) = (comment.map(ListRemark::from), to_rfc3339(row.signed_at));
+        let comment = comment.map(ListRemark::from);
+        let at = to_rfc3339(row.signed_at);
         let (answers, choices) = to_answer_fields(&answers);
         Self { answers, choices, comment, way: content.way, at, withdrawn: is_withdrawal, marks }
     }
@@ -101,7 +105,8 @@ impl From<RankedLine> for MyResponse {
 
 impl From<Participation> for MyParticipation {
     fn from(Participation { units, area, last, comments, receipts, is_left_out, share }: Participation) -> Self {
-        let (line, comments) = (last.map(MyResponse::from), convert_all(comments));
+        let line = last.map(MyResponse::from);
+        let comments = convert_all(comments);
         Self { units: convert_all(units), area, line, comments, receipts: convert_all(receipts), left_out: is_left_out, share }
     }
 }

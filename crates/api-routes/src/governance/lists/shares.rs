@@ -60,7 +60,8 @@ struct PublicListShares {
 #[derive(Serialize, ToSchema)]
 struct ListFloorShare {
     /// Missing for flats whose room number does not show a floor.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     floor: Option<u16>,
     least: u64,
     most: u64,
@@ -77,10 +78,12 @@ impl From<ShareSummary> for PublicListShares {
 #[derive(Serialize, ToSchema)]
 #[schema(as = ListSharePlan)]
 struct CostShareForm {
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     published: Option<PublicListShares>,
     /// The cost that the list's text names, in fen (0.01 yuan). Missing if it names none, or leaves any doubt.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     suggested_amount: Option<u64>,
     /// All flats that the list covers, ordered by address. Empty unless the list is a signed vote that is running or has passed.
     flats: Vec<ListFlat>,
@@ -91,13 +94,15 @@ struct CostShareForm {
 struct ListFlat {
     unit: Address,
     /// The floor, derived from the room number: 5 for `501`, `5A` or `10501`. Only homes and shops have one.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     floor: Option<u16>,
     /// The flat's relative weight in the split. 100 means one share.
     weight: u64,
     pays: bool,
     /// Whether the owner voted in favour (同意). Present once the vote is closed.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     in_favour: Option<bool>,
 }
 

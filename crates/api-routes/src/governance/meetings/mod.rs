@@ -136,7 +136,8 @@ struct MeetingCancellation {
 fn list_meetings(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
-        let (limit, [day, id]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [day, id] = page.after_key()?;
         let rows = meetings::list_meetings(ctx, &access, (&day, &id), limit)?;
         let key = |meeting: &Meeting| [meeting.row.day.clone(), meeting.row.id.clone()];
         reply::json(200, &Page::new(rows, limit, key, |meeting| MeetingSummary::from(&meeting)))
@@ -165,8 +166,8 @@ fn create_meeting(call: Call, path: PathParams<CommunityPath>, body: Body<Meetin
 fn show_meeting_attendance(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
-        let (law_and_date, stored_term) =
-            (meetings::load_law_and_date(ctx, &access)?, committee::find_current(ctx, access.community())?);
+        let law_and_date = meetings::load_law_and_date(ctx, &access)?;
+        let stored_term = committee::find_current(ctx, access.community())?;
         let absences = stored_term
             .as_ref()
             .map(|stored_term| minutes::count_absences(ctx, &access, stored_term, &law_and_date))
@@ -271,7 +272,8 @@ fn print_meeting_minutes(call: Call, path: PathParams<MeetingPath>) -> PendingAn
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
-        let (estate, meeting) = (communities::get(ctx, &access)?, meetings::load_meeting(ctx, &access, &path.meeting)?);
+        let estate = communities::get(ctx, &access)?;
+        let meeting = meetings::load_meeting(ctx, &access, &path.meeting)?;
         let minutes = meeting.minutes.as_ref().ok_or(Error::Refused(Refusal::MeetingState))?;
         Ok(reply::page(&render_minutes(&service, &estate, &meeting, minutes).to_html()))
     })
@@ -301,7 +303,8 @@ fn post_meeting_resolutions(call: Call, path: PathParams<MeetingPath>) -> Pendin
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The scan or photo"),
     responses((status = 201, description = "Stored", body = CommitteeMeeting, headers(("ETag" = String)))))]
 async fn add_meeting_scan(call: Call, path: PathParams<MeetingPath>, payload: Payload) -> Answer {
-    let (community, meeting) = (path.community.clone(), path.meeting.clone());
+    let community = path.community.clone();
+    let meeting = path.meeting.clone();
     call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &community, Right::Prepare)?;
         Ok(meetings::load_meeting(ctx, &access, &meeting).map(drop)?)

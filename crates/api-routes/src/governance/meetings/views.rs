@@ -73,19 +73,24 @@ pub(super) struct CommitteeMeeting {
     /// The legal deadlines before and after the meeting, including those already met.
     deadlines: Vec<MeetingDeadline>,
     /// A preview of the next board entry: the agenda if the meeting is a `draft`, or the resolutions if it is `held`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     next_notice: Option<String>,
     /// The date on which members requested the meeting.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date, nullable = false)]
     demanded_on: Option<String>,
     /// When the agenda was posted.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date, nullable = false)]
     called_on: Option<String>,
     /// The id of the board's entry with the agenda.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     agenda_entry: Option<String>,
     /// The id of the board's entry with the resolutions or the cancellation.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     notice_entry: Option<String>,
 }
 
@@ -98,7 +103,8 @@ struct MeetingMember {
     /// Whether the member attended. `false` until the minutes are entered.
     present: bool,
     /// The day on which the member left, if that came before the meeting but was posted after it.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date, nullable = false)]
     left_on: Option<String>,
 }
 
@@ -113,7 +119,8 @@ struct QuorumAndMajority {
     quorum_law: Citation,
     majority_law: Citation,
     /// The article that lets absent members vote in writing or through a proxy. Missing where only those present can vote.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     absent_votes: Option<Citation>,
 }
 
@@ -137,7 +144,8 @@ struct MeetingResolution {
     /// The ids of the members who voted yes.
     agreed: Vec<String>,
     /// The ids of the members who voted no. The others who attended have abstained. Missing if it was not recorded.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     opposed: Option<Vec<String>>,
     /// The result. `passed_with_seats_empty` means that the resolution has a majority of the current members, but not of all
     /// seats.
@@ -165,7 +173,8 @@ struct MeetingDeadline {
 #[derive(Serialize, ToSchema)]
 pub(super) struct MeetingAttendance {
     /// Whether the committee's term has ended. Missing if the estate has no committee.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     term_has_ended: Option<bool>,
     members: Vec<MemberAbsence>,
     /// The legal source of the limit on absences.
@@ -175,7 +184,8 @@ pub(super) struct MeetingAttendance {
     /// A meeting that members have requested must be held within this many days.
     demand_days: i32,
     /// The deadline of the duty `first_meeting`, while it is open.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date, nullable = false)]
     first_meeting_due: Option<String>,
 }
 
@@ -241,7 +251,8 @@ pub(super) fn respond_with_meeting(
     let minutes = match &meeting.minutes {
         Some(minutes) => minutes.clone(),
         None => {
-            let (members, seats) = (meetings::list_members(&term, meeting.day), usize::from(term.seats));
+            let members = meetings::list_members(&term, meeting.day);
+            let seats = usize::from(term.seats);
             Minutes {
                 seats,
                 needed: Needed::new(law, members.len(), seats),
@@ -267,7 +278,8 @@ pub(super) fn respond_with_meeting(
         owners_matter: resolution.is_owners_matter,
     };
     let Needed { present, agreed, agreed_of_seats } = minutes.needed;
-    let (quorum_law, majority_law) = (Citation::new(&law.quorum), Citation::new(&law.majority));
+    let quorum_law = Citation::new(&law.quorum);
+    let majority_law = Citation::new(&law.majority);
     let absent_votes = law.absent_votes.value.then(|| Citation::new(&law.absent_votes));
     let view = CommitteeMeeting {
         summary: meeting.into(),

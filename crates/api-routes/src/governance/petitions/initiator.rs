@@ -53,7 +53,8 @@ struct InitiatorProof {
 #[derive(Serialize, ToSchema)]
 struct RememberedInitiator {
     /// Missing if the browser has opened no petition.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     pass: Option<PetitionPass>,
 }
 
@@ -197,7 +198,8 @@ fn show_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswe
     tag = "petitions", security(()), params(PetitionPath, ("Yepiao-Secret" = String, Header, description = "The initiator's pass")),
     responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
 fn print_own_petition(call: Call, path: PathParams<PetitionPath>) -> PendingAnswer {
-    let (pass, service) = (call.secret(), call.shared_service());
+    let pass = call.secret();
+    let service = call.shared_service();
     call.query_anonymous(move |ctx| {
         let petition = initiator::load_own_petition(ctx, &path.community, &path.petition, &pass)?;
         Ok(reply::page(&render_table(ctx, &service, &petition, false)?.to_html()))

@@ -129,13 +129,16 @@ struct PublicPetitions {
 struct SignatureStatus {
     signed: bool,
     /// True if there is no roll and this phone has signed for another flat, which `line` then names. A phone signs only once.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     signed_for_other_flat: Option<bool>,
     /// The owner's latest signature or withdrawal.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     line: Option<LatestSignatureAction>,
     /// The receipt for `line`. Missing if the petition was abandoned, or handed in under a program before 0.4.0.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     receipt: Option<ListReceipt>,
 }
 
@@ -230,7 +233,8 @@ async fn request_opening_code(call: Call, path: PathParams<CommunityPath>, body:
     responses((status = 201, description = "The petition's id and the initiator's pass", body = OpenedPetition)))]
 async fn open_petition(call: Call, path: PathParams<CommunityPath>, body: Body<PetitionRequest>) -> Answer {
     call.check_attempt_limit()?;
-    let (submitter, cookie) = (call.count_submission(Submission::Petition), VisitorCookie::of_initiator(&call));
+    let submitter = call.count_submission(Submission::Petition);
+    let cookie = VisitorCookie::of_initiator(&call);
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let PetitionRequest { kind, text, entitled: entitled_totals, owner, challenge, code } = body.read()?;
         let entitled_totals = entitled_totals.map(|DeclaredOwnerTotals { people, area }| Weight { people, area });

@@ -33,8 +33,8 @@ pub(super) fn routes(router: &mut Router) {
 fn list_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeePetitions)?;
-        let (petitions, may_read_names) =
-            (supervision::list_visible_petitions(ctx, &access)?, supervision::may_read_names(&access));
+        let petitions = supervision::list_visible_petitions(ctx, &access)?;
+        let may_read_names = supervision::may_read_names(&access);
         let viewer = if may_read_names { ViewerRole::Supervisor } else { ViewerRole::Anybody };
         reply::json(200, &StaffPetitions { items: PetitionView::list(ctx, &petitions, viewer)?, may_read_names })
     })

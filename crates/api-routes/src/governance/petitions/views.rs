@@ -51,15 +51,18 @@ impl From<(Zeroizing<String>, Millis)> for PetitionPass {
 #[derive(Serialize, ToSchema)]
 pub(super) struct PetitionThreshold {
     /// The required percentage. Missing if the law requires a fixed number of owners instead.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     percent: Option<u8>,
     /// The measure that must reach the threshold: people only, both people and area, or either one.
     of: Measure,
     /// The minimum number of signers. Missing while the total number of owners is unknown.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     people: Option<u64>,
     /// The minimum area in 0.01 m². Missing if area does not count.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     area: Option<u64>,
     citation: Citation,
 }
@@ -96,7 +99,8 @@ pub(super) struct PetitionView {
     /// The text that the initiator wrote.
     text: String,
     /// Present if a supervisor or the operator took the text down.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     taken_down: Option<TakeDownMark>,
     state: PetitionState,
     #[schema(format = DateTime)]
@@ -111,11 +115,13 @@ pub(super) struct PetitionView {
     threshold: PetitionThreshold,
     /// The number of signers. For a petition without a roll, it is present only together with `signed`. Otherwise anybody could
     /// sign for a flat and see from the count whether that flat had already signed.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     signers: Option<u64>,
     /// The number and area of the signers. Until the petition is handed in, only the initiator and supervisors get it, because
     /// changes in the total area would reveal who signed.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     signed: Option<PeopleAndArea>,
     /// Whether the area in `signed` is only a lower bound: it is rounded down to a whole percent of the total, or withheld. Only
     /// the initiator and supervisors get the exact area.
@@ -125,38 +131,48 @@ pub(super) struct PetitionView {
     area_is_withheld: bool,
     /// Whether the threshold is reached. Present only together with `signed`. A threshold whose `citation.basis` is not `L` does
     /// not keep the petition from being handed in.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     reached: Option<bool>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     handed_in_at: Option<String>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     due: Option<DueDay>,
     /// SHA-256 of the table that was handed in.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     digest: Option<String>,
     /// Present once it is handed in, unless that was under a program before 0.4.0.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     signed_end: Option<ListSignedEnd>,
     /// Whether owners get an SMS when the initiator enters a signature for them.
     tells_owner: bool,
     /// The id of the newest public poll that answers it, unless that was cancelled.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     answering_poll: Option<String>,
     /// The id of the newest poll that was to answer it and was cancelled, while there is no `answering_poll`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     cancelled_poll: Option<String>,
     /// The first day of the voting of `answering_poll`, once it is announced. Missing while its start is delayed.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = Date)]
     voting_day: Option<String>,
     /// How many days `voting_day`, or else today, lies after `due`. Missing if it does not, and if there is no
     /// `voting_day` and a supervisor has marked the duty as done.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     days_late: Option<i64>,
 }
 
 impl PetitionView {
     pub(super) fn new(ctx: &mut Context<'_>, petition: &Petition, viewer: ViewerRole) -> Result<Self> {
-        let (Petition { row, list, rules }, entitled_weight) = (petition, petition.entitled());
+        let Petition { row, list, rules } = petition;
+        let entitled_weight = petition.entitled();
         let shows_sum = viewer != ViewerRole::Anybody || row.handed_in_at.is_some();
         let shows_signers = shows_sum || petition.has_roll();
         let sum = if shows_signers { signatures::count_signers(ctx, petition)? } else { Weight::ZERO };
@@ -223,7 +239,8 @@ struct PetitionSignature {
     /// Whether the initiator may remove this signature.
     may_strike: bool,
     /// Whether the newest roll lists this name for this flat. Only supervisors get it, and only when `check` is present.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     on_roll: Option<bool>,
     /// Whether it was made by phone, with a number that the staff changed in the 90 days before the petition.
     from_changed_number: bool,
@@ -268,17 +285,20 @@ pub(super) struct PetitionDetails {
     doubtful_withdrawals: Vec<DoubtfulWithdrawal>,
     /// The recount against the newest roll. The initiator gets it only after handing in the petition, because it could otherwise
     /// be used to find out who is on the roll.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     check: Option<PetitionRecount>,
     readers: Vec<PetitionReader>,
     /// Whether the estate has a supervisor, who can see the petition in the staff pages.
     has_supervisor: bool,
     /// Where to take the table. Missing if the estate belongs to no street office.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     street_office: Option<OfficeView>,
     /// The table that was handed in, as CSV. The petition's `digest` is the SHA-256 of its UTF-8 bytes. The initiator does not
     /// get it if a signature's area is withheld.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     csv: Option<String>,
     /// Whether the caller can download `evidence.zip`.
     has_evidence: bool,
@@ -286,7 +306,8 @@ pub(super) struct PetitionDetails {
 
 impl PetitionDetails {
     pub(super) fn new(ctx: &mut Context<'_>, petition: &Petition, viewer: ViewerRole) -> Result<Self> {
-        let (mut lines, is_handed_in) = (signatures::list_valid_signatures(ctx, petition)?, petition.row.handed_in_at.is_some());
+        let mut lines = signatures::list_valid_signatures(ctx, petition)?;
+        let is_handed_in = petition.row.handed_in_at.is_some();
         let is_supervisor = viewer == ViewerRole::Supervisor;
         let is_reduced = !is_supervisor && disclosure::reduce_for_initiator(petition, &mut lines);
         let check = if is_supervisor || is_handed_in { supervision::check_against_roll(ctx, petition, &lines)? } else { None };

@@ -241,7 +241,8 @@ pub(crate) fn routes(router: &mut Router) {
 fn list_terms(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeTerm)?;
-        let (limit, [before]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [before] = page.after_key()?;
         let current_number = committee::find_current(ctx, access.community())?.map(|stored_term| stored_term.number);
         let mut views = Vec::new();
         for stored_term in committee::list_terms(ctx, access.community(), parse_cursor_key(&before, i64::MAX)?, limit)? {
@@ -264,7 +265,8 @@ fn create_term(call: Call, path: PathParams<CommunityPath>, body: Body<NewTerm>)
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::KeepTerm)?;
         let NewTerm { starts_on, ends_on, seats, members, alternates } = body.read()?;
-        let (starts_on, ends_on) = (parse_day("starts_on", &starts_on)?, parse_day("ends_on", &ends_on)?);
+        let starts_on = parse_day("starts_on", &starts_on)?;
+        let ends_on = parse_day("ends_on", &ends_on)?;
         let new_term =
             terms::NewTerm { starts_on, ends_on, seats, members: convert_all(members), alternates: convert_all(alternates) };
         let (stored_term, submission) = terms::create_term(ctx, &access, &new_term)?;
@@ -287,7 +289,8 @@ fn update_term(call: Call, path: PathParams<TermPath>, body: Body<TermUpdate>) -
             return Err(Error::from(Refusal::Stale).into());
         }
         let TermUpdate { starts_on, ends_on, director, deputies } = body.read()?;
-        let (starts_on, ends_on) = (parse_day("starts_on", &starts_on)?, parse_day("ends_on", &ends_on)?);
+        let starts_on = parse_day("starts_on", &starts_on)?;
+        let ends_on = parse_day("ends_on", &ends_on)?;
         let submission = terms::update_term(ctx, &access, &mut stored_term, Settings { starts_on, ends_on, director, deputies })?;
         respond_with_term(ctx, &access, (200, submission), &stored_term)
     })

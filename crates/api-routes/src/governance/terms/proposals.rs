@@ -35,7 +35,8 @@ struct TermProposal {
     /// What would change, in Chinese, with one paragraph on each line.
     text: String,
     /// The name and login of the account that would get a seat.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     account: Option<String>,
     /// Whether it is a new committee that would replace the current one.
     replaces_term: bool,
@@ -48,7 +49,8 @@ struct TermProposal {
     waits_for: Role,
     /// The last day on which it can be confirmed. Missing if it is in force already, because the estate had no supervisor. To
     /// confirm it then removes the term's mark `unconfirmed`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date, nullable = false)]
     until: Option<String>,
     /// Whether the caller can confirm it.
     may_confirm: bool,

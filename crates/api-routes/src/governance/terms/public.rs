@@ -12,7 +12,8 @@ use crate::governance::terms::views::build_photo_url;
 #[derive(Serialize, ToSchema)]
 struct PublicCommittee {
     /// Missing if no committee is recorded for the estate.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     term: Option<PublicTerm>,
 }
 
@@ -30,7 +31,8 @@ struct PublicTerm {
     /// Whether so few members remain that a new committee must be elected.
     has_too_few: bool,
     /// The id of the poll that elected the committee. Missing if it was elected outside this service.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     poll: Option<String>,
     /// The current members. The director comes first, then the deputy directors.
     members: Vec<PublicMember>,
@@ -44,10 +46,12 @@ struct PublicTerm {
 struct PublicMember {
     name: String,
     office: Office,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     building: Option<String>,
     /// The URL of the photo that was published for the election.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     photo: Option<String>,
 }
 
@@ -85,7 +89,8 @@ fn show_committee(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
             let mut members: Vec<PublicMember> = term.sitting().map(PublicMember::from).collect();
             members.sort_by_key(|member| member.office);
             let changes = term.events.iter().rev().filter_map(|event| {
-                let (name, notice) = (term.find_member(&event.member)?.name.clone(), event.notice.clone()?);
+                let name = term.find_member(&event.member)?.name.clone();
+                let notice = event.notice.clone()?;
                 Some(PublicChange { day: event.day.to_string(), name, left: event.kind.is_departure(), notice })
             });
             PublicTerm {

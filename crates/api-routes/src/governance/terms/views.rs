@@ -30,17 +30,20 @@ pub(super) struct Term {
     unconfirmed: bool,
     seats: u16,
     /// The id of the poll that elected the committee. Missing if it was elected outside this service.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     poll: Option<String>,
     /// The id of the newest notice on the estate's board that lists the members.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     notice: Option<String>,
     /// All members, former members and alternates. Alternates are in the order in which they fill vacancies.
     members: Vec<TermMember>,
     /// The membership changes, oldest first.
     events: Vec<TermEvent>,
     /// Present only for the current term.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     outlook: Option<TermOutlook>,
 }
 
@@ -51,19 +54,23 @@ struct TermMember {
     office: Office,
     standing: Standing,
     /// The day on which the member took the seat. Missing for an alternate, also after leaving.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date, nullable = false)]
     seated_on: Option<String>,
     /// The member's flat. Missing if the member was not found on the roll; the service then cannot detect a sale of the flat.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     unit: Option<Address>,
     /// True if the newest roll no longer lists the member. The cause may be a sale or a correction of the roll. To clear the
     /// flag, record a sale or correct the member's details.
     in_doubt: bool,
     /// The URL of the photo that was published for the election.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     photo: Option<String>,
     /// The id of the member's account. Missing if that account has no role in the community.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     account: Option<String>,
     /// Whether the member has an unused invitation link.
     invited: bool,
@@ -79,10 +86,12 @@ struct TermEvent {
     #[schema(format = Date)]
     day: String,
     /// The id of the poll that decided the change.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     poll: Option<String>,
     /// The id of the board entry that announced the change.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     notice: Option<String>,
 }
 
@@ -97,15 +106,18 @@ struct TermOutlook {
     /// Whether so few members are left that a whole committee has to be elected.
     has_too_few: bool,
     /// The id of the election that has an unresolved tie for seats.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     tied_poll: Option<String>,
     /// The id of the alternate who is next in line for a vacant seat.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     next_alternate: Option<String>,
     /// The recalls and elections that are under way.
     polls: Vec<TermPoll>,
     /// The names of the people who would lose their roles in a hand-over. Missing until a successor has the role `chair`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     leaving: Option<Vec<String>>,
     /// Whether the supervisor may invite somebody from outside the committee as chair.
     needs_caretaker: bool,
@@ -126,10 +138,12 @@ struct TermDuty {
     #[schema(format = Date)]
     due: String,
     /// The id of the event that caused the duty. Such a duty stays in the list until the committee marks it as done.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     event: Option<String>,
     /// The name of the member concerned.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     member: Option<String>,
     citation: Citation,
 }
@@ -140,7 +154,8 @@ struct TermPoll {
     title: String,
     purpose: PollPurpose,
     /// The number of seats that it elects. A by-election does not cover a seat that became vacant later.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     seats: Option<u16>,
     /// The ids of the members whom the poll proposes to recall.
     recalled: Vec<String>,
@@ -183,8 +198,8 @@ impl TermOutlook {
         // Programs for 0.3.0 were not told that this field could get more values. The list of tasks has this duty.
         duties.retain(|open_duty| open_duty.duty != Duty::EnterOffices);
         let duties = duties.into_iter().filter_map(|open_duty| {
-            let (due, citation) =
-                (law.due(open_duty.duty, open_duty.since)?.to_string(), Citation::new(law.duty(open_duty.duty)?));
+            let due = law.due(open_duty.duty, open_duty.since)?.to_string();
+            let citation = Citation::new(law.duty(open_duty.duty)?);
             Some(TermDuty { duty: open_duty.duty, due, event: open_duty.event, member: open_duty.member, citation })
         });
         let to_poll = |RunningPoll { id, title, purpose, seats, recalled, bound, .. }| TermPoll {
@@ -221,7 +236,8 @@ impl Term {
         stored_term: &StoredTerm,
         is_current: bool,
     ) -> Result<Self> {
-        let (term, (_, today)) = (&stored_term.term, committee::load_law_and_today(ctx, &stored_term.community)?);
+        let term = &stored_term.term;
+        let (_, today) = committee::load_law_and_today(ctx, &stored_term.community)?;
         let to_event = |Event { id, kind, member, day, poll, notice, .. }| TermEvent {
             id,
             kind,

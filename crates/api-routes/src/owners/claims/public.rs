@@ -79,17 +79,21 @@ struct ClaimState {
     /// Whether it asks for nothing but another phone number.
     is_phone_change: bool,
     /// The day by which the staff answer. Only a waiting change of number has one.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = Date, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date, nullable = false)]
     due_on: Option<String>,
     #[schema(format = DateTime)]
     created_at: String,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = DateTime, nullable = false)]
     decided_at: Option<String>,
     /// Reason for a rejection.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     reason: Option<RejectionReason>,
     /// The preparatory group's answer.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(value_type = String, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = String, nullable = false)]
     answer: Option<Zeroizing<String>>,
     files: Vec<StoredFile>,
 }
@@ -167,7 +171,8 @@ async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answ
 async fn attach_file(call: Call, path: PathParams<ClaimNumberPath>, payload: Payload) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
-    let (number, secret_copy) = (path.number.clone(), secret.clone());
+    let number = path.number.clone();
+    let secret_copy = secret.clone();
     call.query_anonymous_value(move |ctx| Ok(claims::check_undecided(&claims::find_by_secret(ctx, &number, &secret_copy)?)?))
         .await?;
     let upload = call.receive_upload(payload, Kind::Claim, Uploader::Visitor).await?;

@@ -47,9 +47,11 @@ struct ClaimFilePath {
 struct RollHolder {
     name: String,
     /// The last four characters of the ID number.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     last_four: Option<String>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     share: Option<String>,
     certificate: String,
 }
@@ -60,21 +62,25 @@ struct RollHolder {
 struct ClaimDetails {
     claim: Claim,
     /// The claimant's personal data. Missing after the data has been erased.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     claimant: Option<Claimant>,
     files: Vec<StoredFile>,
     /// The newest version of the roll; missing if there is none. Send it as `base` when confirming the claim.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     base: Option<String>,
     /// The unit's right holders; missing if the unit is not on the roll.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     on_roll: Option<Vec<RollHolder>>,
     /// Whether one of them has the claimant's name, in any script and case.
     is_name_on_roll: bool,
     /// Whether the claimant entered a code that went to the phone they gave. That says nothing about who they are.
     is_phone_proven: bool,
     /// The unit's area on the roll, in 0.01 m².
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     area_centi_m2: Option<u64>,
 }
 
@@ -85,10 +91,12 @@ struct Claimant {
     name: Zeroizing<String>,
     #[schema(value_type = String)]
     phone: Zeroizing<String>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(value_type = String, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = String, nullable = false)]
     note: Option<Zeroizing<String>>,
     /// The answer that the claimant got.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(value_type = String, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = String, nullable = false)]
     answer: Option<Zeroizing<String>>,
 }
 
@@ -321,7 +329,8 @@ fn confirm_claim(call: Call, path: PathParams<ClaimPath>, body: Body<Confirmatio
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::DecideClaims)?;
-        let (version, request) = (version?, body.read()?);
+        let version = version?;
+        let request = body.read()?;
         let row =
             claims::confirm(ctx, &access, (&path.claim, version), &request.base, &request.to_roll_change()?, &request.answer)?;
         let version = row.version;
@@ -341,7 +350,8 @@ fn reject_claim(call: Call, path: PathParams<ClaimPath>, body: Body<Rejection>) 
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::DecideClaims)?;
-        let (version, Rejection { reason, answer }) = (version?, body.read()?);
+        let version = version?;
+        let Rejection { reason, answer } = body.read()?;
         let row = claims::reject(ctx, &access, (&path.claim, version), &reason, &answer)?;
         let version = row.version;
         Ok(reply::with_version(reply::json(200, &Claim::from(row))?, version))

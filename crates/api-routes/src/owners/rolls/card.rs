@@ -31,10 +31,12 @@ struct FlatDetails {
     unit: RollUnit,
     /// The voter who owns the flat, with all their units, according to the newest roll. Missing if the flat has no vote or the
     /// caller is a canvasser.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     voter: Option<RollVoter>,
     /// Ownership claims for the flat, oldest first. Missing for callers who may not see claims.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     claims: Option<Vec<Claim>>,
     /// The polls that have a frozen voter list and are not counted yet.
     polls: Vec<VoterInPoll>,
@@ -52,10 +54,12 @@ struct VoterInPoll {
     made_by: Maker,
     /// The voter's slip. Missing if the flat had no vote when the roll was frozen, or if the caller is a canvasser who is not
     /// assigned to the slip's building.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     slip: Option<SlipListItem>,
     /// The voter's paper ballots, oldest first. Missing unless the caller is a teller of the poll.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     papers: Option<Vec<PaperListItem>>,
 }
 

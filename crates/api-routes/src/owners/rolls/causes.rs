@@ -233,7 +233,8 @@ async fn list_causes(call: Call, path: PathParams<ImportPath>, query: QueryParam
     responses((status = 201, description = "Decided", body = BulkDecisionResult, headers(("ETag" = String)))))]
 async fn decide_cause(call: Call, path: PathParams<ImportPath>, body: Body<NewCauseDecision, LARGE_BODY_LIMIT>) -> Answer {
     let version = call.if_match_version();
-    let (import_path, request) = (path.clone(), body.clone());
+    let import_path = path.clone();
+    let request = body.clone();
     let checked = check_change(&call, import_path, version, move |draft, meta| {
         let decision = request.read()?.validate()?;
         Ok(decide_batch::check_batch_decision(&draft, decision, meta)?)
@@ -276,7 +277,8 @@ async fn list_decisions(call: Call, path: PathParams<ImportPath>, query: QueryPa
     let DecisionsQuery { of: batch_id, names, cursor, limit } = query.into_inner();
     let page = PageQuery::new(cursor, limit);
     respond_with_names(&call, path.into_inner(), names, move |draft, preview, names| {
-        let (page_size, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let page_size = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
         let groups = group_decisions(&draft.decisions, batch_id.as_deref());
         if batch_id.is_some() && groups.is_empty() {

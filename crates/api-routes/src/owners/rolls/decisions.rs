@@ -163,7 +163,8 @@ where
     request_body = ColumnMappingBody, responses((status = 204, description = "Changed", headers(("ETag" = String)))))]
 async fn set_columns(call: Call, path: PathParams<ImportPath>, body: Body<ColumnMappingBody>) -> Answer {
     let version = call.if_match_version();
-    let (import_path, request) = (path.clone(), body.clone());
+    let import_path = path.clone();
+    let request = body.clone();
     let checked = check_change(&call, import_path, version, move |draft, _| {
         let mapping = decide::parse_mapping(request.read()?.columns.into_iter().collect())?;
         Ok(decide::validate_mapping(&draft, mapping)?)
@@ -189,7 +190,8 @@ async fn set_columns(call: Call, path: PathParams<ImportPath>, body: Body<Column
     responses((status = 201, description = "Decided", body = CreatedDecision, headers(("ETag" = String)))))]
 async fn decide_row(call: Call, path: PathParams<ImportPath>, body: Body<NewDecision>) -> Answer {
     let version = call.if_match_version();
-    let (import_path, request) = (path.clone(), body.clone());
+    let import_path = path.clone();
+    let request = body.clone();
     let checked = check_change(&call, import_path, version, move |draft, meta| {
         let decision = request.read()?.validate()?;
         Ok(decide::check_decision(&draft, &decision, meta)?)

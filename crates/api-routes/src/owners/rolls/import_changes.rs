@@ -76,7 +76,8 @@ async fn list_import_changes(call: Call, path: PathParams<ImportPath>, query: Qu
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
         let kind_filter = query.kind.as_deref();
         if kind_filter.is_some_and(|kind_filter| !["added", "removed", "changed"].contains(&kind_filter)) {
@@ -97,7 +98,8 @@ async fn list_import_changes(call: Call, path: PathParams<ImportPath>, query: Qu
         let records = filtered_changes.enumerate().skip(offset).take(max_rows).collect();
         let key = |(position, _): &(usize, Change)| [position.saturating_add(1).to_string()];
         let page = Page::new(records, limit, key, |(_, change)| RollChange::from(change));
-        let (base, units_before) = (diff.base.map(|base| base.id), diff.units_before);
+        let base = diff.base.map(|base| base.id);
+        let units_before = diff.units_before;
         reply::json(200, &ImportChanges { base, units_before, added, removed, changed, effects, effects_keeping_others, page })
     })
     .await

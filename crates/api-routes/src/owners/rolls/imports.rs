@@ -222,7 +222,8 @@ async fn create_import(call: Call, path: PathParams<CommunityPath>, payload: web
     call.write_signed_in(bytes, move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let row = upload::begin(ctx, &access, &file)?;
-        let (version, location) = (row.version, format!("/api/v1/communities/{}/roll/imports/{}", path.community, row.id));
+        let version = row.version;
+        let location = format!("/api/v1/communities/{}/roll/imports/{}", path.community, row.id);
         let response = reply::with_version(reply::json(201, &RollImport::new(row, None))?, version);
         Ok(reply::with_header(response, "Location", location))
     })
@@ -236,7 +237,8 @@ async fn create_import(call: Call, path: PathParams<CommunityPath>, payload: web
 fn list_imports(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let records = import::page(ctx, &access, &after, limit)?;
         let to_item = |row: ImportSummary| ImportListItem {
             id: row.id,
@@ -283,7 +285,8 @@ async fn show_import(call: Call, path: PathParams<ImportPath>) -> Answer {
         (status = 200, description = "Nothing changed", body = ImportResult)))]
 async fn complete_import(call: Call, path: PathParams<ImportPath>, body: Body<CompleteImportBody>) -> Answer {
     let version = call.if_match_version();
-    let (path_copy, request) = (path.clone(), body.clone());
+    let path_copy = path.clone();
+    let request = body.clone();
     let checked = super::decisions::check_change(&call, path_copy, version, move |draft, _| {
         let CompleteImportBody { parking_as_area, .. } = request.read()?;
         Ok(complete::check_import(draft, parking_as_area)?)
@@ -318,7 +321,8 @@ async fn prepare_import(
         CheckedChange::Refused(refusal) => return Ok(CheckedChange::Refused(refusal)),
         CheckedChange::Unchecked => return Ok(CheckedChange::Unchecked),
     };
-    let (path, body) = (path.clone(), body.clone());
+    let path = path.clone();
+    let body = body.clone();
     call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let CompleteImportBody { over: overwrites, keep_others, most_removed: max_removed, .. } = body.read()?;
@@ -341,7 +345,8 @@ async fn write_row_batches(
 ) -> Result<(), Problem> {
     let batch_count = prepared.get().map_or(0, PreparedImport::batch_count);
     for batch in 0..batch_count {
-        let (path, prepared) = (path.clone(), prepared.clone());
+        let path = path.clone();
+        let prepared = prepared.clone();
         call.write_signed_in_value(move |ctx, caller| {
             let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
             import::check_open(ctx, &access, &path.import, version?)?;

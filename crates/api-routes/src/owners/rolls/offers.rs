@@ -160,7 +160,8 @@ async fn show_question(call: Call, path: PathParams<ImportPath>, query: QueryPar
         let answers =
             question.offers.iter().map(|offer| build_answer(offer, &question.list_alike(offer, &questions, room), names));
         let answers = answers.collect();
-        let (at, count) = (question.at.into(), questions.len());
+        let at = question.at.into();
+        let count = questions.len();
         reply::json(200, &ImportQuestion { cause: cause.id, at, skipped, count, rows, following, answers })
     })
     .await
@@ -204,7 +205,8 @@ fn build_answer(offer: &Offer, alike: &[(&Question, &Offer)], names: &mut NameMa
     responses((status = 201, description = "Decided", body = BulkDecisionResult, headers(("ETag" = String)))))]
 async fn answer_question(call: Call, path: PathParams<ImportPath>, body: Body<NewOfferedAnswer>) -> Answer {
     let version = call.if_match_version();
-    let (import_path, request) = (path.clone(), body.clone());
+    let import_path = path.clone();
+    let request = body.clone();
     let checked = check_change(&call, import_path, version, move |draft, meta| {
         let NewOfferedAnswer { cause, table, line, answer, alike, reason } = request.read()?;
         let chosen = ChosenOffer { cause, at: RowPosition { table, line }, offer: answer, alike, reason };

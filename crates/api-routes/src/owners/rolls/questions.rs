@@ -81,7 +81,8 @@ async fn upload_answers(call: Call, path: PathParams<ImportPath>, payload: web::
     })
     .await?;
     let bytes = call.receive_file(payload, roll_import::MAX_FILE).await?;
-    let (import_path, content) = (path.clone(), bytes.clone());
+    let import_path = path.clone();
+    let content = bytes.clone();
     let checked =
         check_change(&call, import_path, version, move |draft, meta| Ok(decide_batch::check_answers(&draft, &content, meta)?));
     let checked = checked.await?;

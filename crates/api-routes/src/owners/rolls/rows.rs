@@ -165,7 +165,8 @@ async fn list_rows(call: Call, path: PathParams<ImportPath>, params: QueryParams
 
 /// Returns one page of rows, starting after the cursor.
 fn paginate<T>(sorted_rows: impl Iterator<Item = (Row, T)>, query: &PageQuery) -> Result<(Vec<(Row, T)>, i64)> {
-    let (page_size, [table, line]) = (query.fetch_limit()?, query.after_key()?);
+    let page_size = query.fetch_limit()?;
+    let [table, line] = query.after_key()?;
     let parse_number = |text: &str| text.parse::<u32>().map_err(|_| Code::BadCursor);
     let after = match (table.is_empty(), line.is_empty()) {
         (true, true) => None,
@@ -236,7 +237,8 @@ async fn list_corrections(call: Call, path: PathParams<ImportPath>, params: Quer
     let CorrectionsQuery { names, cursor, limit } = params.into_inner();
     let page = PageQuery::new(cursor, limit);
     respond_with_names(&call, path.into_inner(), names, move |_, preview, names| {
-        let (page_size, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let page_size = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
         let max_rows = usize::try_from(page_size).unwrap_or(0);
         let records: Vec<_> = preview.corrected.into_iter().enumerate().skip(offset).take(max_rows).collect();

@@ -204,7 +204,8 @@ pub(super) fn routes(router: &mut Router) {
 fn list_versions(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeRoll)?;
-        let (limit, [before_number]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [before_number] = page.after_key()?;
         let before_number: i64 = parse_cursor_key(&before_number, i64::MAX)?;
         let mut records = Vec::new();
         for row in version::page(ctx, &access, before_number, limit)? {
@@ -240,7 +241,8 @@ fn list_changes(call: Call, path: PathParams<VersionPath>, query: QueryParams<Ba
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeRoll)?;
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
         let changes = voters::load_changes(ctx, &access, &path.version, query.since.as_deref())?;
         let max_rows = usize::try_from(limit).unwrap_or(0);
@@ -267,7 +269,8 @@ fn list_changes(call: Call, path: PathParams<VersionPath>, query: QueryParams<Ba
 fn list_overlaps(call: Call, path: PathParams<VersionPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
         let max_rows = usize::try_from(limit).unwrap_or(0);
         let records = (offset..usize::MAX).zip(overlaps::page(ctx, &access, &path.version, offset, max_rows)?).collect();

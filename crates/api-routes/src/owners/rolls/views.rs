@@ -114,7 +114,9 @@ impl From<&RecordedDecision> for DecisionView {
             Action::LeaveOut => (ActionKind::LeaveOut, None, None),
             Action::Confirm { code } => (ActionKind::Confirm, None, Some(serde_name(code))),
         };
-        let (id, reason, by) = (recorded.id.clone(), recorded.reason.clone(), recorded.by.clone());
+        let id = recorded.id.clone();
+        let reason = recorded.reason.clone();
+        let by = recorded.by.clone();
         Self { id, action, column, code, reason, by, at: to_rfc3339(recorded.at) }
     }
 }

@@ -47,7 +47,8 @@ struct ConsistencyQuery {
 #[derive(Serialize, ToSchema)]
 struct Proof {
     /// The hash of the entry. Present only in inclusion proofs.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     leaf: Option<String>,
     proof: Vec<String>,
 }
@@ -59,7 +60,8 @@ struct Entry {
     /// The entry's hash in the Merkle tree.
     hash: String,
     /// The entry's canonical JSON. Missing until the voting has ended.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     entry: Option<String>,
 }
 
@@ -125,7 +127,8 @@ async fn list_entries(call: Call, path: PathParams<PublicPollPath>, page: QueryP
     }
     let may_see_voters = has_private_access || audience == Audience::Public;
     call.query_anonymous(move |ctx| {
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let start: u64 = parse_cursor_key(&after, 0)?;
         let count = u64::try_from(limit).map_err(|_| Code::BadCursor)?;
         log::head(ctx, &path.poll)?;

@@ -77,18 +77,21 @@ struct VotingSession {
     expires_at: String,
     voter: SlipVoter,
     /// The voter's currently valid ballot. Missing if there is none.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     counts: Option<CurrentBallot>,
     /// The tracker (查票码) of the last ballot cast with this slip's credential, even if that ballot does not count. Missing if
     /// there is none. Its receipt is at `receipts/{tracker}`, with `-` and `_` instead of `+` and `/`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     tracker: Option<String>,
     /// Whether a ballot can be replaced.
     revote: Revote,
     /// Whether the voter has not voted and has a pending request for a paper ballot.
     paper_requested: bool,
     /// The error code that casting a ballot would return now. Missing if a ballot would be accepted.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, example = "voted_already"))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, example = "voted_already")]
     hindrance: Option<&'static str>,
     /// The voter's estimated share of each cost. Missing if the poll splits none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -123,7 +126,8 @@ struct CurrentBallot {
     #[schema(format = DateTime)]
     at: String,
     /// The tracker (查票码) of an electronic ballot. Missing for a paper ballot.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     tracker: Option<String>,
 }
 
@@ -230,7 +234,8 @@ fn parse_possession_proof(call: &Call, credential: &str, nonce: String, proof: &
 
 fn token_response(call: &Call, poll: &str, voter: IdentifiedVoter) -> Answer {
     let now = call.service().now();
-    let (level, until) = (voter.level, voter.renew_until);
+    let level = voter.level;
+    let until = voter.renew_until;
     let issued = call.service().tokens().issue_cast_token(poll, voter, now);
     let (access_token, expires_at) = issued.ok_or_else(|| call.problem(Code::Internal.into()))?;
     let body = CastToken { access_token, expires_at: to_rfc3339(expires_at), level, renewable_until: to_rfc3339(until) };

@@ -38,7 +38,8 @@ impl From<Turnout> for TurnoutView {
 #[schema(as = OfAll)]
 struct PollTurnout {
     /// The turnout so far. It is missing during the voting if the rule set requires it to be hidden.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     turnout: Option<TurnoutView>,
 }
 

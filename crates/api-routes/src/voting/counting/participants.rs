@@ -30,7 +30,8 @@ struct ParticipantsView {
     #[schema(format = DateTime)]
     published_at: String,
     /// The deadline for objections to the result. The list is removed once the result is final.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     until: Option<String>,
     /// The number of participants and their total area in 0.01 m², as stated on the certificate.
     took_part: Weights,

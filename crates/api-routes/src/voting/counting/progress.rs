@@ -45,19 +45,24 @@ pub(super) struct CountProgress {
     stage: CountStage,
     /// The closing statement that the trustees sign. It covers both encrypted sums, and the log up to the entry for the count
     /// sheet of the paper ballots.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     statement: Option<String>,
     /// The SHA-256 of the closing statement. The trustees compare it with each other by telephone.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     statement_digest: Option<String>,
     /// Number of ballots in the sums.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     ballots: Option<i64>,
     /// The total area of the ballots in the sums, in 0.01 m².
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     area_centi_m2: Option<i64>,
     /// How many holders of the joint key are needed to decrypt the totals.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     threshold: Option<i64>,
     trustees: Vec<TrusteeStatus>,
 }
@@ -70,13 +75,16 @@ struct TrusteeStatus {
     place: i64,
     name: String,
     /// When the trustee signed the statement.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     signed_at: Option<String>,
     /// The exact text of the signed statement. It saves the other trustees from loading and checking the record again.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     signature: Option<String>,
     /// When the trustee submitted the shares of both sums.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     shared_at: Option<String>,
 }
 

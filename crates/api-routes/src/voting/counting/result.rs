@@ -35,10 +35,12 @@ struct PollResult {
     #[schema(format = DateTime)]
     counted_at: String,
     /// When the result was published (公示).
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     published_at: Option<String>,
     /// The deadline for objections. After it, the result becomes final automatically if all objections are answered.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     comments_until: Option<String>,
     /// Number of objections to this poll, on any topic, that the preparatory group has not answered yet.
     objections_unanswered: u32,
@@ -222,7 +224,8 @@ struct ChoiceResult {
     options: Vec<OptionVotes>,
     readings: ChoiceOutcomes,
     /// The offer that was chosen. Missing if none has the majority.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     winner: Option<NamedOffer>,
     /// The offers that go into a run-off, in the announced order. Empty unless a first round ended with `no_decision`.
     run_off: Vec<NamedOffer>,
@@ -247,7 +250,8 @@ struct ChoiceOutcome {
     approvals: Vec<Approval>,
     /// `carried` if an offer has the majority, `rejected` if the owners turned down all offers.
     verdict: MatterVerdict,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     winner: Option<u64>,
     run_off: Vec<u64>,
 }

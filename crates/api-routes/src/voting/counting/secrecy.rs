@@ -34,7 +34,8 @@ struct ExposedVoters {
     few: bool,
     /// The minimum number of voters whose choice can be derived from the totals. There may be more, so 0 does not guarantee
     /// secrecy. Present only for `electronic` and `paper`, once their totals are known.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     exposed: Option<u64>,
 }
 

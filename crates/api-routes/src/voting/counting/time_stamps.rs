@@ -18,10 +18,12 @@ pub(super) fn routes(router: &mut Router) {
 #[derive(Serialize, ToSchema)]
 struct PollTimeStamps {
     /// The stamp of `opening.json`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     opening: Option<PollTimeStamp>,
     /// The stamp of `certificate.jws`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     certificate: Option<PollTimeStamp>,
 }
 

@@ -24,13 +24,16 @@ pub(super) struct HouseholdView {
     /// The slip's state.
     state: SlipState,
     /// The id of the voter's printed slip that is currently valid.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     slip: Option<String>,
     /// The serial on the slip's stub. For a replacement slip, it is missing until the voting has ended.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     serial: Option<String>,
     /// The name of the person who delivered the slip.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     deliverer: Option<String>,
     /// The visits, oldest first, without withdrawn ones.
     visits: Vec<Visit>,
@@ -69,7 +72,8 @@ struct Visit {
     by: String,
     /// The name of the person who made the visit.
     visitor: String,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     come_back_at: Option<String>,
     has_photo: bool,
     /// Whether this visit contradicts the recorded delivery, because it reports a second handover or a later refusal.
@@ -82,7 +86,8 @@ struct Visit {
 
 impl From<doors::Visit> for Visit {
     fn from(doors::Visit { row, outcome, visitor, has_conflict: conflicts, got_paper }: doors::Visit) -> Self {
-        let (at, come_back_at) = (to_rfc3339(row.visited_at), row.come_back_at.map(to_rfc3339));
+        let at = to_rfc3339(row.visited_at);
+        let come_back_at = row.come_back_at.map(to_rfc3339);
         Self {
             id: row.id,
             outcome,

@@ -103,7 +103,8 @@ pub(super) fn routes(router: &mut Router) {
     tag = "slips", params(PollPath), request_body = NewVisit,
     responses((status = 200, description = "The door as it is now", body = HouseholdView)))]
 async fn record_visit(call: Call, path: PathParams<PollPath>, body: Body<NewVisit, LARGE_BODY_LIMIT>) -> Answer {
-    let (path_copy, raw) = (path.clone(), body.raw_bytes());
+    let path_copy = path.clone();
+    let raw = body.raw_bytes();
     let parsed = call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, Right::DeliverSlips)?;
         polls::load(ctx, &access, &path_copy.poll)?;

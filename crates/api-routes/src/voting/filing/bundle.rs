@@ -51,7 +51,8 @@ async fn download_bundle(call: Call, path: PathParams<PollPath>) -> Answer {
         let deliveries = register::read(ctx, &access, &poll, Filter { building: None, stair: None, waiting: false })?;
         Ok((access, poll, deliveries))
     });
-    let ((access, poll, deliveries), service) = (pending.await?, call.shared_service());
+    let (access, poll, deliveries) = pending.await?;
+    let service = call.shared_service();
     let bundle_file = call.run_computation(move || -> Result<CachedFile> {
         let record = get_or_build_record(&service, &poll.row.id)?;
         let mut bundle = transaction::read(&service, |ctx| {
@@ -70,7 +71,8 @@ async fn download_bundle(call: Call, path: PathParams<PollPath>) -> Answer {
 
 /// Writes all files except the delivery register and the election record. File names never contain user input.
 fn build_bundle(ctx: &mut Context<'_>, service: &Service, source: &SheetContext<'_>) -> Result<BundleWriter, Error> {
-    let (mut bundle, poll) = (BundleWriter::new(source, ctx.now)?, source.poll);
+    let mut bundle = BundleWriter::new(source, ctx.now)?;
+    let poll = source.poll;
     for (number, sheet) in sheets::build_filing_sheets(ctx, source)? {
         let name = format!("{number:02}-{}", sheet.title);
         bundle.add_document(&format!("{name}.html"), &source.render(&sheet))?;
@@ -224,7 +226,9 @@ impl BundleWriter {
 
     /// Others than the tellers can add these photos, also long after the count. So each says who did, and when.
     fn add_box_photos(&mut self, ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<(), Error> {
-        let (poll, folder, mut photos) = (source.poll, documents::BALLOT_BOX_FOLDER, Vec::new());
+        let poll = source.poll;
+        let folder = documents::BALLOT_BOX_FOLDER;
+        let mut photos = Vec::new();
         let uploaders = documents::load_uploaders(ctx, poll)?;
         let milestones = polls::list_milestones(ctx, poll)?;
         let counted_at = milestones.iter().find(|milestone| milestone.phase == Phase::Counted).and_then(|count| count.reached_at);

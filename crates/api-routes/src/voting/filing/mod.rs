@@ -148,7 +148,8 @@ fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let lines = gaps.map(|(key, [zh, en])| FilingItem { key: key.into(), zh, en, missing: true, files: 0 });
         let (gaps, warnings): (Vec<FilingItem>, Vec<FilingItem>) = lines.partition(|line| GAP_KEYS.contains(&line.key.as_str()));
         let filing::Minutes { host, recorder, guests, remarks } = filing::read_minutes(ctx, &poll)?;
-        let (exchanges, counted_at) = (filing::list_office_exchanges(ctx, &poll)?, filing::find_counted_at(ctx, &poll)?);
+        let exchanges = filing::list_office_exchanges(ctx, &poll)?;
+        let counted_at = filing::find_counted_at(ctx, &poll)?;
         let dealings = exchanges.into_iter().map(|memo| OfficeContactView::new(memo, counted_at)).collect();
         let minutes = Minutes { host, recorder, guests, remarks };
         let answer_files = list_documents(ctx, &poll, filing::ANSWER_FOLDER)?.len();

@@ -48,10 +48,12 @@ impl From<ListedCandidate> for ProposedCandidate {
 struct StrokeGroup {
     members: Vec<ProposedCandidate>,
     /// Why the order of these candidates is undecided.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     doubt: Option<DoubtKind>,
     /// The Chinese character that makes the order of these names uncertain.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(value_type = String, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = String, nullable = false)]
     character: Option<char>,
 }
 
@@ -70,12 +72,15 @@ pub(super) struct Lot {
     seed_from: String,
     #[schema(format = DateTime)]
     announced_at: String,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     seed: Option<String>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     seeded_at: Option<String>,
     /// The entrants in the drawn order; missing until the seed is entered.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     order: Option<Vec<String>>,
 }
 
@@ -244,7 +249,8 @@ fn publish_candidates(call: Call, path: PathParams<PollPath>, body: Body<Candida
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
-        let (version, CandidatePublication { rule, order, reason }) = (version?, body.read()?);
+        let version = version?;
+        let CandidatePublication { rule, order, reason } = body.read()?;
         let mut poll = polls::lock_at_version(ctx, &access, &path.poll, version)?;
         let no_reason_error = Refusal::Field { field: "reason", reason: FieldFault::Empty };
         let order_method = match (rule, &order) {

@@ -109,7 +109,8 @@ fn record_identity(call: Call, path: PathParams<NominationPath>, body: Body<Iden
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
-        let (version, form) = (version?, body.read()?.form.map(Into::into));
+        let version = version?;
+        let form = body.read()?.form.map(Into::into);
         nomination_reply(nominations::record_id_check(ctx, &access, &path.poll, (&path.nomination, version), form.as_ref())?)
     })
 }
@@ -123,7 +124,8 @@ fn record_identity(call: Call, path: PathParams<NominationPath>, body: Body<Iden
     request_body(content = Vec<u8>, content_type = "application/octet-stream", description = "The photo"),
     responses((status = 200, description = "Changed", body = super::Nomination, headers(("ETag" = String)))))]
 async fn record_photo(call: Call, path: PathParams<NominationPath>, payload: Payload) -> Answer {
-    let (path_copy, version) = (path.clone(), call.if_match_version());
+    let path_copy = path.clone();
+    let version = call.if_match_version();
     let version = call
         .query_signed_in_value(move |ctx, caller| {
             let access = access::authorize(ctx, caller, &path_copy.community, Right::ReviewNominations)?;

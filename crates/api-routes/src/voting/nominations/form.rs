@@ -112,11 +112,14 @@ pub(super) struct SubmittedForm {
     #[schema(value_type = String)]
     sex: Sex,
     birth: BirthMonth,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     political_status: Option<String>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     education: Option<String>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     occupation: Option<String>,
     /// The unit's address, formatted for display.
     unit: String,
@@ -125,7 +128,8 @@ pub(super) struct SubmittedForm {
     resume: String,
     plans: String,
     /// SHA-256 of the photo.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     photo: Option<String>,
     statements: StatementAnswers,
     pledged: bool,

@@ -49,7 +49,8 @@ struct Nomination {
     /// The current version. Put it in quotation marks when you send it in `If-Match`.
     version: i64,
     /// The nominee's name. Present only in lists requested with `names=true`, and only until the data is erased.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(value_type = Option<String>, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, nullable = false)]
     name: Option<Zeroizing<String>>,
 }
 

@@ -110,7 +110,8 @@ struct OwnNomination {
     poll: String,
     standing: NominationStatus,
     /// The submitted form. Missing after the personal data has been erased.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     form: Option<SubmittedForm>,
     /// Reasons for a rejection.
     reasons: Vec<Reason>,
@@ -198,7 +199,8 @@ async fn nominate_oneself(call: Call, path: PathParams<PublicPollPath>, body: Bo
     // Store the reply for retries. It holds the only copy of the nomination's secret, so it must not get lost.
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let SelfNomination { unit, name, challenge, code, form } = body.read()?;
-        let (identity, form) = (ClaimedIdentity { unit: unit.into(), name }, form.into());
+        let identity = ClaimedIdentity { unit: unit.into(), name };
+        let form = form.into();
         let result = nominations::self_nominate(ctx, &path.poll, &identity, (&challenge, &code), &form)?;
         result.map_or_else(|refusal| Ok(Err(refusal)), |created| Ok(Ok(reply::json(201, &CreatedNomination::from(created))?)))
     })
@@ -264,10 +266,12 @@ async fn show_nomination(call: Call, path: PathParams<NumberPath>) -> Answer {
     responses((status = 200, description = "Changed", body = OwnNomination, headers(("ETag" = String)))))]
 async fn update_nomination(call: Call, path: PathParams<NumberPath>, body: Body<NominationForm>) -> Answer {
     call.check_attempt_limit()?;
-    let (secret, version) = (call.secret(), call.if_match_version());
+    let secret = call.secret();
+    let version = call.if_match_version();
     let response = call.write_anonymous_value(move |ctx| {
         nominations::find_by_secret(ctx, &path.number, &secret)?;
-        let (version, form) = (version?, body.read()?.into());
+        let version = version?;
+        let form = body.read()?.into();
         let (stored, poll) = nominations::update_form(ctx, (&path.number, &secret), version, &form)?;
         nominee_reply(200, stored, &poll)
     });
@@ -286,7 +290,8 @@ async fn update_nomination(call: Call, path: PathParams<NumberPath>, body: Body<
 async fn upload_photo(call: Call, path: PathParams<NumberPath>, payload: Payload) -> Answer {
     call.check_attempt_limit()?;
     let secret = call.secret();
-    let (number, secret_copy) = (path.number.clone(), secret.clone());
+    let number = path.number.clone();
+    let secret_copy = secret.clone();
     call.query_anonymous_value(move |ctx| Ok(nominations::find_by_secret(ctx, &number, &secret_copy).map(drop)?)).await?;
     let upload = call.receive_upload(payload, Kind::Nomination, Uploader::Visitor).await?;
     let response = call.write_anonymous_value(move |ctx| {

@@ -32,12 +32,14 @@ struct CandidateList {
     /// The rule for the order: `strokes` (姓氏笔画) or `draw`.
     rule: OrderRule,
     /// The number of the random draw.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     lot: Option<i64>,
     /// Groups of names whose order could not be decided by `rule`.
     undecided: Vec<Vec<String>>,
     /// The reason for the manually chosen order of the names in `undecided`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     reason: Option<String>,
     /// Warnings to check before anything is printed.
     warnings: Vec<WarningView>,

@@ -105,13 +105,15 @@ struct StoredPhoto {
 #[derive(Serialize, ToSchema)]
 struct Nominee {
     form: SubmittedForm,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(value_type = String, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = String, nullable = false)]
     phone: Option<Zeroizing<String>>,
     /// Whether the nominee's identity was verified with a code sent to the phone number on the roll.
     identified_by_code: bool,
     /// When the staff last changed or first gave that number, if it was in the 90 days before the nomination or later. Somebody
     /// else may then have got the code.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     phone_changed_at: Option<String>,
     /// Accounts of the staff members who checked an identity document.
     identified_by: Vec<String>,
@@ -137,7 +139,8 @@ impl Nominee {
 struct NominationDetails {
     nomination: Nomination,
     /// The nominee's personal data. Missing after it has been erased.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     nominee: Option<Nominee>,
     photos: Vec<StoredPhoto>,
     /// The staff roles that the nominee holds and must give up. Staff accounts are matched by phone number and by their seat on
@@ -148,7 +151,8 @@ struct NominationDetails {
     same_name: Vec<Role>,
     /// What the committee's current term says of the nominee. `sitting`: has a seat, and so cannot be accepted in this
     /// by-election. `recalled`, `sold_flat`: left the committee for that reason. Missing otherwise.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     seat: Option<nominations::SeatRemark>,
 }
 
@@ -296,7 +300,8 @@ fn review_nomination(call: Call, path: PathParams<NominationPath>, body: Body<Ne
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
-        let (version, NewReview { verdict, reasons, note }) = (version?, body.read()?);
+        let version = version?;
+        let NewReview { verdict, reasons, note } = body.read()?;
         let review = (verdict == NewVerdict::Accept, reasons.as_slice(), note.as_str());
         nomination_reply(nominations::review(ctx, &access, &path.poll, (&path.nomination, version), review)?)
     })

@@ -94,7 +94,8 @@ fn notice_reply(ctx: &mut Context<'_>, poll: &polls::Poll, status: u16, notice: 
 fn list_notices(call: Call, path: PathParams<PollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let items = notices::page(ctx, &poll, &after, limit)?;
         reply::json(200, &Page::new(items, limit, |notice| [notice.row.id.clone()], NoticeListItem::from))

@@ -88,7 +88,8 @@ pub(super) fn routes(router: &mut Router) {
 fn list_postings(call: Call, path: PathParams<NoticePath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
         let items = notices::list_postings(ctx, &notice, &after, limit)?;
@@ -110,7 +111,8 @@ async fn record_posting(
     query: QueryParams<ObservationQuery>,
     payload: Payload,
 ) -> Answer {
-    let (path_copy, now) = (path.clone(), call.service().now());
+    let path_copy = path.clone();
+    let now = call.service().now();
     call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, Right::PostNotices)?;
         let poll = polls::load(ctx, &access, &path_copy.poll)?;

@@ -34,7 +34,8 @@ pub(super) fn routes(router: &mut Router) {
     responses((status = 200, description = "A page, oldest first", body = inline(Page<NoticeListItem>))))]
 fn list_notices(call: Call, path: PathParams<PublicPollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let items = notices::public_page(ctx, &path.poll, &after, limit)?;
         reply::json(200, &Page::new(items, limit, |notice| [notice.row.id.clone()], NoticeListItem::from))
     })

@@ -32,9 +32,11 @@ pub(super) struct NoticeListItem {
     kind: NoticeKind,
     title: String,
     /// SHA-256 of the frozen notice, hexadecimal; missing for a draft.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     digest: Option<String>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = DateTime, nullable = false)]
     frozen_at: Option<String>,
 }
 
@@ -64,7 +66,8 @@ impl From<InvalidField> for DraftProblem {
 #[schema(as = Hung)]
 pub(super) struct PostingStatus {
     /// Since when the notice has been posted at all required places. Omitted if it is not posted at one of them.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = DateTime, nullable = false)]
     since: Option<String>,
     /// The places for which no photo of the posted notice has been uploaded.
     missing: Vec<String>,
@@ -84,35 +87,41 @@ pub(super) struct Notice {
     id: String,
     poll: String,
     kind: NoticeKind,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     window: Option<DateRange>,
     parts: Vec<NoticePart>,
     /// The digests of the documents that the notice publishes, in the form in which they are printed on the notice. They are
     /// computed when the draft is created, and again when it is frozen.
     names: Vec<String>,
     /// Digest of the notice that this one corrects.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     corrects: Option<String>,
     /// Digests of the frozen notices that correct this one.
     corrected_by: Vec<String>,
     /// The places where the notice has to be posted.
     places: Vec<String>,
     /// SHA-256 of the frozen notice, hexadecimal; missing for a draft.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     digest: Option<String>,
     #[schema(format = DateTime)]
     created_at: String,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = DateTime, nullable = false)]
     frozen_at: Option<String>,
     /// What has to be completed before the draft can be frozen.
     missing: Vec<DraftProblem>,
     /// Warnings about periods that are too short, in Chinese and English.
     warnings: Vec<String>,
     /// For a frozen notice: where it has been posted so far.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     hung: Option<PostingStatus>,
     /// Present if the signature names another body than the staff's own (代录).
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
 }
 
@@ -171,12 +180,14 @@ pub(super) struct PublicNotice {
     digest: String,
     poll: String,
     kind: NoticeKind,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     window: Option<DateRange>,
     parts: Vec<NoticePart>,
     /// Digests of the documents that the notice publishes.
     names: Vec<String>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     corrects: Option<String>,
     corrected_by: Vec<String>,
     #[schema(format = DateTime)]
@@ -185,7 +196,8 @@ pub(super) struct PublicNotice {
     places: Vec<String>,
     hung: PostingStatus,
     /// Present if the estate's staff signed the notice as another body, or beside one (代录).
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
 }
 

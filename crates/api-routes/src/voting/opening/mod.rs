@@ -67,10 +67,12 @@ struct ScheduledStep {
     action: TimerAction,
     #[schema(format = DateTime)]
     at: String,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = DateTime, nullable = false)]
     done_at: Option<String>,
     /// The error code, if the step failed at its scheduled time.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     refused: Option<String>,
 }
 

@@ -79,7 +79,8 @@ struct SlipView {
     /// The serial: `ABCD-EFGH`.
     serial: String,
     /// The link for the QR code. Missing if an external authority generates the credentials and prints the slips.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     link: Option<String>,
 }
 
@@ -141,15 +142,17 @@ fn print_slips(call: Call, path: PathParams<PollPath>, body: Body<VoterQuery>) -
     tag = "slips", operation_id = "sheet", params(PollPath), request_body = SheetRequest,
     responses((status = 200, description = "HTML", body = String, content_type = "text/html")))]
 async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetRequest>) -> Answer {
-    let (service, body_copy) = (call.shared_service(), body.clone());
+    let service = call.shared_service();
+    let body_copy = body.clone();
     let pending = call.write_signed_in_reply(body_copy.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let SheetRequest { building, stair, number, numbers, boxes, contact, hours, size } = body.read()?;
         let check_line =
             |field, text: Option<String>| text.map(|text| fields::line(field, &text, polls::MAX_LINE_LEN)).transpose();
-        let (mut boxes, mut contact, mut hours) =
-            (polls::validate_box_places(&boxes)?, check_line("contact", contact)?, check_line("hours", hours)?);
+        let mut boxes = polls::validate_box_places(&boxes)?;
+        let mut contact = check_line("contact", contact)?;
+        let mut hours = check_line("hours", hours)?;
         if let Some(poll_contact) = &poll.contact {
             // Show the office hours of the poll's contact only if no other contact was given.
             hours = hours.or_else(|| poll_contact.hours.clone().filter(|_| contact.is_none()));
@@ -172,7 +175,9 @@ async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetReq
         let from = from.and_then(|from| Some(from.split_once('年')?.1.replace(' ', "")));
         let from = from.or_else(|| poll.find_expected_start(ctx.now).map(|day| format!("预计{}月{}日", day.month(), day.day())));
         let until = polls::format_voting_end(&poll).unwrap_or_default();
-        let (title, community, host) = (poll.title_with_extent(), community.name, service.host());
+        let title = poll.title_with_extent();
+        let community = community.name;
+        let host = service.host();
         let letterhead = Frame::for_poll(ctx, &service, &poll)?.letterhead;
         let is_paper_only = !poll.rules.rules().takes_electronic_votes();
         let header = Header { title, community, host, letterhead, size, is_paper_only, from, until, boxes, contact, hours };

@@ -50,15 +50,18 @@ struct TrusteeLink {
 #[derive(Serialize, ToSchema)]
 pub(super) struct TrusteeTable {
     /// How many holders of the joint key are needed to decrypt the totals.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     threshold: Option<i64>,
     trustees: Vec<TrusteeSeat>,
     messages: Vec<TrusteeMessage>,
     /// The content of `trustees.json`. Missing until the key is complete.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     list: Option<String>,
     /// SHA-256 of `trustees.json`, hexadecimal.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     digest: Option<String>,
 }
 
@@ -69,7 +72,8 @@ struct TrusteeSeat {
     place: i64,
     name: String,
     /// The trustee's number among the joint key's holders, from 1. Missing for a trustee with an individual key.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     member: Option<i64>,
 }
 

@@ -42,7 +42,8 @@ struct VoterListView {
     roll_version: String,
     made_by: CredentialMaker,
     /// Why the owners agree to let the service generate the credentials.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     because: Option<String>,
     #[schema(format = DateTime)]
     frozen_at: String,
@@ -78,7 +79,8 @@ fn voters_reply(status: u16, frozen_voters: FrozenVoters) -> Result<Reply> {
     tag = "voters", operation_id = "freeze", params(PollPath), request_body = NewVoters,
     responses((status = 201, description = "Frozen", body = VoterListView)))]
 async fn freeze_voters(call: Call, path: PathParams<PollPath>, body: Body<NewVoters>) -> Answer {
-    let (path_copy, body_copy) = (path.clone(), body.clone());
+    let path_copy = path.clone();
+    let body_copy = body.clone();
     let pending_list = call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path_copy.community, Right::Conduct)?;
         let poll = polls::load(ctx, &access, &path_copy.poll)?;
@@ -94,7 +96,8 @@ async fn freeze_voters(call: Call, path: PathParams<PollPath>, body: Body<NewVot
     });
     let prepared: Arc<Result<PreparedVoterList, Refusal>> = Arc::new(pending_list.await?);
     for batch in 0..Result::as_ref(&prepared).map_or(0, PreparedVoterList::batch_count) {
-        let (path_copy, prepared) = (path.clone(), prepared.clone());
+        let path_copy = path.clone();
+        let prepared = prepared.clone();
         call.write_signed_in_value(move |ctx, caller| {
             let access = access::authorize(ctx, caller, &path_copy.community, Right::Conduct)?;
             let poll = polls::lock(ctx, &access, &path_copy.poll)?;

@@ -80,7 +80,8 @@ struct BoxSeal {
 
 impl From<seals::SealedBox> for BoxSeal {
     fn from(sealed_box: seals::SealedBox) -> Self {
-        let (tellers, valid) = (sealed_box.tellers(), sealed_box.valid_count);
+        let tellers = sealed_box.tellers();
+        let valid = sealed_box.valid_count;
         let seals::BoxSeal { name, sealed_at, envelopes } = sealed_box.seal;
         Self { name, sealed_at: to_rfc3339(sealed_at), envelopes, tellers, valid }
     }

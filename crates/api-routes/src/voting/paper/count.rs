@@ -37,10 +37,12 @@ struct Papers {
     /// Whether two tellers agree on the totals.
     agreed: bool,
     /// SHA-256 of the scan of the signed sheet, hexadecimal.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     scan: Option<String>,
     /// When the sheet was sealed.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(format = DateTime, nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(format = DateTime, nullable = false)]
     sealed_at: Option<String>,
     /// The restarts of the count that happened after two tellers had agreed on the totals.
     begun_anew: Vec<PaperRestart>,

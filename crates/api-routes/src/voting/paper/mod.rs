@@ -147,7 +147,8 @@ struct ReceivedPaperView {
     /// `valid` (the paper is counted), `void` (it is not counted) or `duplicate` (the envelope stays sealed).
     fate: PaperStatus,
     /// Why the paper is not valid.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     because: Option<InvalidReason>,
     /// Whether the paper is counted instead of the voter's electronic ballot.
     replaces_ballot: bool,

@@ -23,7 +23,8 @@ struct OfflineState {
     /// Whether the tellers have prepared the offline form.
     prepared: bool,
     /// The deadline for entering envelopes. Present only between the end of the voting and the opening of the boxes.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     until: Option<String>,
     waiting: Vec<PendingEnvelope>,
 }

@@ -141,7 +141,8 @@ impl From<NewItem> for polls::NewItem {
                 Self::Matter(AgendaMatter { subject, title, text, amount, annexes: convert_all(annexes) })
             }
             NewItem::Choice { subject, title, text, columns, offers, annexes } => {
-                let (offers, annexes) = (convert_all(offers), convert_all(annexes));
+                let offers = convert_all(offers);
+                let annexes = convert_all(annexes);
                 Self::Choice(ChoiceItem { subject, title, text, annexes, columns, offers })
             }
         }
@@ -150,7 +151,9 @@ impl From<NewItem> for polls::NewItem {
 
 impl From<PollBody> for polls::PollContent {
     fn from(PollBody { convener, title, text, items, extent, annexes, petition }: PollBody) -> Self {
-        let (items, extent, annexes) = (convert_all(items), convert_all(extent), convert_all(annexes));
+        let items = convert_all(items);
+        let extent = convert_all(extent);
+        let annexes = convert_all(annexes);
         Self { convener, title, text, items, extent, annexes, petition }
     }
 }
@@ -230,7 +233,8 @@ fn to_poll_page(items: Vec<polls::Poll>, limit: i64, now: i64) -> Page<PollListI
 fn list_polls(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
-        let (limit, (at, id)) = (page.fetch_limit()?, parse_cursor(&page)?);
+        let limit = page.fetch_limit()?;
+        let (at, id) = parse_cursor(&page)?;
         reply::json(200, &to_poll_page(polls::page(ctx, &access, (at, &id), limit)?, limit, ctx.now))
     })
 }

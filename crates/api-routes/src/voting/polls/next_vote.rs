@@ -23,17 +23,20 @@ struct Handover {
     /// The owners' committee if the estate has one, the residents' committee after its term, otherwise the poll's own convener.
     convener: Convener,
     /// Missing if the estate has no roll.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     roll: Option<HandoverRoll>,
     rules: EstateRules,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     contact: Option<PollContact>,
     /// Where notices are posted.
     notice_places: Vec<String>,
     /// The tellers and canvassers who are appointed again. Empty unless the caller is a chair.
     staff: Vec<HandoverStaff>,
     /// Only a proposal: trustees are appointed anew and make new keys.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     trustees: Option<HandoverTrustees>,
     /// Whether the poll's personal data were erased, and with them its contact, notices and appointments.
     erased: bool,
@@ -45,10 +48,12 @@ struct HandoverRoll {
     /// The id of the newest version.
     version: String,
     /// The id of the version that the earlier poll used. Missing if it published none, or if that version was erased.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     since: Option<String>,
     /// The number of units that differ between the two. `…/roll/versions/{version}/changes?since=` lists them.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     changed_units: Option<usize>,
 }
 

@@ -103,10 +103,12 @@ struct PublicObjection {
     /// The objector's masked name, for example `王**`.
     name: String,
     /// The answer. Missing until the objection is answered.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     answer: Option<AnswerView>,
     /// When the objector withdrew it. It then needs no answer. Missing again if it gets one all the same.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     withdrawn_at: Option<String>,
 }
 
@@ -135,7 +137,8 @@ struct AnswerView {
     #[schema(format = DateTime)]
     at: String,
     /// How many people and how much area the objection could affect at most. Only for objections after the announcement.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     disputed: Option<Weights>,
 }
 
@@ -151,7 +154,8 @@ struct ObjectionDetails {
     /// Whether the objector was signed in as an owner. If not, name, room and contact are as somebody typed them.
     signed_in: bool,
     /// The flat that the objection is about, if the objector named one apart from `room`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     flat: Option<Address>,
 }
 
@@ -169,7 +173,8 @@ struct ObjectedVoter {
     /// Oldest first.
     ballots: Vec<ObjectedBallot>,
     /// The signed extract (参加证明), if the result is published and a ballot of this voter was counted.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     extract: Option<String>,
 }
 
@@ -462,7 +467,8 @@ fn answer_objections(call: Call, path: PathParams<PollPath>, body: Body<BulkAnsw
 fn list_public_objections(call: Call, path: PathParams<PublicPollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
-        let (rows, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let rows = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let items = objections::page(ctx, &poll, None, parse_cursor_key(&after, 0)?, rows)?;
         let page = Page::new(items, rows, |row| [row.number.to_string()], |row| PublicObjection::from(&row));
         Ok(reply::with_one_minute_cache(reply::json(200, &page)?))

@@ -65,7 +65,8 @@ struct StepPreview {
     /// The notice as it would be drafted after the step.
     notice: Vec<NoticePart>,
     /// Present if the notice's signature gets the mark 代录.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     relayed_by: Option<Enterer>,
     /// The same warnings as in the timeline (`…/road`). For an announcement, warnings about its dates are included too.
     warnings: Vec<StepWarning>,
@@ -89,7 +90,8 @@ pub(super) fn routes(router: &mut Router) {
     params(PollPath, ("If-Match" = String, Header, description = "The ETag read last")), request_body = PreviewStepBody,
     responses((status = 200, description = "What would be the case afterwards", body = StepPreview)))]
 fn preview_step(call: Call, path: PathParams<PollPath>, body: Body<PreviewStepBody>) -> PendingAnswer {
-    let (version, service) = (call.if_match_version(), call.shared_service());
+    let version = call.if_match_version();
+    let service = call.shared_service();
     call.dry_run_signed_in(move |ctx, caller| {
         let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
         let step = body.read()?;
@@ -121,7 +123,8 @@ fn preview_step(call: Call, path: PathParams<PollPath>, body: Body<PreviewStepBo
         let warnings = findings.into_iter().map(StepWarning::from).collect();
         let plan = polls::plan_calendar(ctx, &poll)?.stages.into_iter().map(PlanStage::from).collect();
         let relayed_by = notice.find_mark(ctx)?;
-        let (state, notice) = (poll.phase(), to_notice_parts(notice.text.parts));
+        let state = poll.phase();
+        let notice = to_notice_parts(notice.text.parts);
         reply::json(200, &StepPreview { state, kind, notice, relayed_by, warnings, plan })
     })
 }

@@ -43,7 +43,8 @@ pub(super) fn routes(router: &mut Router) {
 fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let page = query.page();
-        let (limit, [at, id]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [at, id] = page.after_key()?;
         let at = parse_cursor_key(&at, i64::MAX)?;
         let rows = polls::list_all_public_polls(ctx, query.q.as_deref(), (at, &id), limit)?;
         let to_item = |row: poll::PublicPoll| PublicPollListItem {
@@ -63,7 +64,8 @@ fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer 
     responses((status = 200, description = "A page, oldest first", body = inline(Page<PollListItem>))))]
 fn list_polls(call: Call, path: PathParams<CommunityPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
-        let (limit, (at, id)) = (page.fetch_limit()?, parse_cursor(&page)?);
+        let limit = page.fetch_limit()?;
+        let (at, id) = parse_cursor(&page)?;
         let public_polls = polls::public_page(ctx, &path.community, (at, &id), limit)?;
         Ok(reply::with_one_minute_cache(reply::json(200, &to_poll_page(public_polls, limit, ctx.now))?))
     })
@@ -106,7 +108,8 @@ fn show_poll(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
 fn list_steps(call: Call, path: PathParams<PublicPollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &path.poll)?;
-        let (limit, after) = (page.fetch_limit()?, steps::parse_cursor(&page)?);
+        let limit = page.fetch_limit()?;
+        let after = steps::parse_cursor(&page)?;
         let step_rows = polls::list_steps(ctx, &poll, after, limit)?;
         Ok(reply::with_one_minute_cache(reply::json(200, &steps::to_step_page(step_rows, limit))?))
     })
@@ -133,7 +136,8 @@ struct PublicRoll {
     #[schema(format = DateTime)]
     published_at: String,
     /// When the publication ends. Missing if the rule set has no holiday calendar for that year.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     until: Option<String>,
     /// SHA-256 of the whole list, including corrections. Until the meeting is announced, the poll object still has the digest of
     /// the list as it was first published.
@@ -159,7 +163,8 @@ fn list_voters(call: Call, path: PathParams<PublicPollPath>, query: QueryParams<
         if let Some(unit) = &unit {
             polls::check_in_extent(ctx, &poll, unit)?;
         }
-        let (published_at, until) = (to_rfc3339(roll.published_at), roll.until.map(to_rfc3339));
+        let published_at = to_rfc3339(roll.published_at);
+        let until = roll.until.map(to_rfc3339);
         let totals = roll.list.totals();
         let records = roll.list.page(unit.as_ref(), after, usize::try_from(limit).unwrap_or(0));
         let view = PublicRoll {
@@ -186,7 +191,8 @@ fn list_voters(call: Call, path: PathParams<PublicPollPath>, query: QueryParams<
 #[derive(Serialize, ToSchema)]
 struct RollCorrections {
     /// The total people and area after the corrections. Missing if there are no corrections.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     total: Option<Weights>,
     #[serde(flatten)]
     page: Page<RollChange>,
@@ -200,7 +206,8 @@ struct RollCorrections {
     responses((status = 200, description = "A page, by building, stair and room", body = RollCorrections, headers(("ETag" = String)))))]
 fn list_corrections(call: Call, path: PathParams<PublicPollPath>, page: QueryParams<PageQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
-        let (limit, [after]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
         let list = polls::load_public_corrections(ctx, &path.poll)?;
         let total = list.as_ref().map(|list| Weights::from(list.entitled()));

@@ -53,7 +53,8 @@ fn list_staff(call: Call, path: PathParams<PollPath>, page: QueryParams<PageQuer
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeStaff)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
-        let (limit, [account, role]) = (page.fetch_limit()?, page.after_key()?);
+        let limit = page.fetch_limit()?;
+        let [account, role] = page.after_key()?;
         let records = polls::list_staff(ctx, &poll, (&account, &role), limit)?;
         let key = |(row, _): &(Appointment, String)| [row.account_id.clone(), row.role.as_str().to_owned()];
         let to_item = |(row, name): (Appointment, String)| PollStaffMember {

@@ -124,10 +124,12 @@ pub(super) struct StepView {
     /// The poll's round number after the step.
     round: i64,
     /// The reason for going back to an earlier state, or for cancelling.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     reason: Option<String>,
     /// The reason for shortening a legal period. If several were shortened, each has its own line with the period's Chinese name.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     override_reason: Option<String>,
 }
 
@@ -178,7 +180,8 @@ fn list_steps(call: Call, path: PathParams<PollPath>, page: QueryParams<PageQuer
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
-        let (limit, after) = (page.fetch_limit()?, parse_cursor(&page)?);
+        let limit = page.fetch_limit()?;
+        let after = parse_cursor(&page)?;
         reply::json(200, &to_step_page(polls::list_steps(ctx, &poll, after, limit)?, limit))
     })
 }

@@ -49,19 +49,24 @@ struct TieLot {
     announcement: String,
     /// The index of the `notice` log entry that contains the SHA-256 of `announcement`.
     announced_index: i64,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     seed: Option<String>,
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     seeded_at: Option<String>,
     /// The index of the `notice` log entry that records the seed. That entry holds the SHA-256 of the canonical JSON (RFC 8785)
     /// of `{"announcement":…,"seed":…}`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     seeded_index: Option<i64>,
     /// The entrants in the drawn order; missing until the seed is entered.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     order: Option<Vec<String>>,
     /// The result of each tie, in order of rank. Missing until the seed is entered.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     settled: Option<Vec<TieOutcome>>,
 }
 

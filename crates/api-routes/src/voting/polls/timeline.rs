@@ -27,36 +27,43 @@ struct PollTimeline {
     /// All states that this poll passes through, in order.
     stops: Vec<TimelineMilestone>,
     /// The next step. Missing if no further step needs a decision by the preparatory group.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     next: Option<NextStep>,
     /// The current turnout and the turnout required for a valid vote. Present only during the voting.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     voting: Option<VotingProgress>,
     /// The progress of the count. Present only after the voting.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     counting: Option<CountingProgress>,
     /// The schedule: actual dates for past states, proposed dates for future ones. Empty for rehearsals and cancelled polls.
     plan: Vec<PlanStage>,
     /// The voting dates that would be suggested if the meeting were announced today. Missing after the announcement.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     proposed_voting: Option<ProposedVoting>,
     /// What the opening can name as `extend_until`: the end after one more day, after two, and so on. Present only while the poll is
     /// announced, and if its rules allow an extension.
-    #[cfg_attr(true, serde(skip_serializing_if = "Vec::is_empty"), schema(required = false))]
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
     extension_ends: Vec<String>,
     /// Whether the voting has not begun at its announced time, or will not begin by itself because its notice was late.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     start_delayed: bool,
     /// After a late notice: the day after its period, on which the chair can begin the voting.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = Date))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = Date)]
     expected_start: Option<String>,
     /// Whether the published result leaves questions open that `begin-again` would ask, and no later poll does.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     can_repeat: bool,
     /// The id of the later poll that asks such a question.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     repeated_by: Option<String>,
     /// Warnings that block no step, including warnings about overdue duties. Only the chair, members and supervisors get them.
     warnings: Vec<StepWarning>,
@@ -80,7 +87,8 @@ struct VotingProgress {
     /// The minimum turnout for a valid vote: two thirds of the people and two thirds of the area.
     needed: PeopleAndArea,
     /// The latest end to which the voting can be extended. Missing if no extension is allowed, or the only one was made.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     extend_until: Option<String>,
 }
 
@@ -91,7 +99,8 @@ struct CountingProgress {
     /// Whether the paper ballots still have to be counted, or their count sheet still has to be sealed.
     papers_open: bool,
     /// The deadline for entering envelopes from ballot boxes. Present only while the count waits for these envelopes.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     entries_until: Option<String>,
     /// How many trustees are needed.
     trustees_needed: usize,
@@ -108,7 +117,8 @@ struct TimelineMilestone {
     state: Phase,
     name: BilingualText,
     /// When the poll reached this state. Missing if the state has not been reached yet.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     reached_at: Option<String>,
 }
 
@@ -121,16 +131,20 @@ struct NextStep {
     /// Everything that blocks the step.
     blockers: Vec<Blocker>,
     /// The earliest time for the step if all open tasks are done now. Missing if it cannot be computed.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     earliest: Option<String>,
     /// The earliest voting start if announced at `earliest`. Unlike `proposed_voting`, it allows no day to post the notice.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     opens: Option<String>,
     /// The earliest end of the voting if the meeting is announced at `earliest`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     closes: Option<String>,
     /// The id of the community's newest roll version. Present only if the next step is to publish the roll.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     roll_version: Option<String>,
 }
 
@@ -141,10 +155,12 @@ struct Blocker {
     code: &'static str,
     words: BilingualText,
     /// The legal period that blocks the step. This is also its key in `override_reasons`.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     period: Option<LegalPeriod>,
     /// The time at which this condition stops blocking the step.
-    #[cfg_attr(true, serde(skip_serializing_if = "Option::is_none"), schema(nullable = false, format = DateTime))]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
     until: Option<String>,
     /// Whether the chair may override the blocker by giving a public reason.
     can_be_set_aside: bool,
@@ -234,7 +250,8 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let options = ReviewOptions { meeting: None, origin: Some(service.web_origin()) };
         let findings = if access.has_right(Right::SeeFiling) { review::review(ctx, &poll, options)? } else { Vec::new() };
         let warnings = findings.into_iter().map(StepWarning::from).collect();
-        let (state, stops) = (poll.phase(), milestones);
+        let state = poll.phase();
+        let stops = milestones;
         let extension_ends = timeline::list_extension_ends(&poll).into_iter().map(to_rfc3339).collect();
         let start_delayed = poll.is_start_delayed(ctx.now);
         let (can_repeat, repeated_by) = match repeat::find_repeat(ctx, &poll)? {

@@ -105,7 +105,8 @@ impl Pusher {
 
     /// Whether this instance is to send the alert now. Without a database to ask, its own memory decides.
     fn claim(&mut self, service: &Service, channel: AlertChannel, subject: &str) -> bool {
-        let (key, now) = ((channel.as_str(), subject.to_owned()), service.now());
+        let key = (channel.as_str(), subject.to_owned());
+        let now = service.now();
         if self.due_times.get(&key).is_some_and(|due_at| !alerts::is_due(*due_at, now)) {
             return false;
         }
@@ -115,7 +116,8 @@ impl Pusher {
 
     /// Sends the SMS to every operator. Returns the failure if none was reached.
     fn send_sms(&self, service: &Service) -> Option<Text<String>> {
-        let (mut failure, mut has_reached_one) = (None, false);
+        let mut failure = None;
+        let mut has_reached_one = false;
         for phone in &self.phones {
             match service.sms().send_to_staff(StaffText::Trouble, phone, None, service.now()) {
                 Ok(()) => {
@@ -130,7 +132,8 @@ impl Pusher {
     }
 
     fn record(&mut self, service: &Service, channel: AlertChannel, subjects: &[String], failure: Option<&Text<String>>) {
-        let (name, about) = (channel.as_str(), subjects.join(", "));
+        let name = channel.as_str();
+        let about = subjects.join(", ");
         match failure {
             None => tracing::warn!(channel = name, %about, "the operator was alerted"),
             Some([_, cause]) => tracing::error!(channel = name, %about, %cause, "the operator cannot be alerted"),

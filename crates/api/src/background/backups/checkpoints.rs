@@ -42,7 +42,8 @@ pub(crate) async fn save_checkpoints(service: web::Data<Service>) {
     let interval = if service.clock().is_movable() { TEST_SAVE_INTERVAL } else { SAVE_INTERVAL };
     let mut polls = SavedHeads::new();
     for round in 0_u64.. {
-        let (service, folder) = (service.clone(), folder.clone());
+        let service = service.clone();
+        let folder = folder.clone();
         match web::block(move || save_all(&service, &folder, polls, round.is_multiple_of(ROUNDS_PER_REVIEW))).await {
             Ok(next_polls) => polls = next_polls,
             Err(_) => return,

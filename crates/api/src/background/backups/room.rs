@@ -15,7 +15,8 @@ const MIN_RESERVE_BYTES: u64 = 32 << 20;
 /// If the next backup does not fit into `folder`, returns the figures as a sentence, followed by what to do.
 /// What cannot be measured keeps no backup from being tried.
 pub fn describe_lack_of_room(conn: &mut Connection, database_url: &str, folder: &Path) -> Option<Text<String>> {
-    let (free_bytes, backup_bytes) = (DiskSpace::for_folder(folder)?.free_bytes, size::estimate_backup_bytes(conn).ok()?);
+    let free_bytes = DiskSpace::for_folder(folder)?.free_bytes;
+    let backup_bytes = size::estimate_backup_bytes(conn).ok()?;
     let reserve_bytes = match store::sqlite_path(database_url) {
         Some(_) if shares_disk(database_url, folder) => room::measure_reserve(conn).unwrap_or(0).max(MIN_RESERVE_BYTES),
         Some(_) => 0,
@@ -25,7 +26,9 @@ pub fn describe_lack_of_room(conn: &mut Connection, database_url: &str, folder: 
     if backup_bytes.saturating_add(reserve_bytes) <= free_bytes {
         return None;
     }
-    let (free, backup, reserve) = (free_bytes >> 20, backup_bytes.div_ceil(1 << 20), reserve_bytes.div_ceil(1 << 20));
+    let free = free_bytes >> 20;
+    let backup = backup_bytes.div_ceil(1 << 20);
+    let reserve = reserve_bytes.div_ceil(1 << 20);
     let [zh, en] = if reserve > 0 {
         [format!("，另外要给投票留 {reserve} MB"), format!(", and {reserve} MiB stay free for the voting")]
     } else {

@@ -45,7 +45,8 @@ mod tests {
     fn a_second_ballot_is_refused_until_the_first_has_ended() {
         let in_flight = InFlightSet::default();
         let begin = |name: &str| in_flight.try_mark(("poll".to_owned(), name.to_owned()));
-        let (first, other) = (begin("a"), begin("b"));
+        let first = begin("a");
+        let other = begin("b");
         assert!(first.is_some() && other.is_some() && begin("a").is_none() && begin("a").is_none());
         assert_eq!(in_flight.count(), 2);
         drop(first);

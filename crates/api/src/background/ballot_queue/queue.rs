@@ -73,7 +73,8 @@ impl<T> Queue<T> {
     /// items are queued. Returns `None` once the queue is closed and empty.
     pub(super) fn take_batch(&self, batching: Batching, target_len: impl Fn() -> usize) -> Option<Vec<Vec<T>>> {
         let mut state = self.wait_for_batch(batching, target_len)?;
-        let (mut batch, mut room) = (Vec::new(), batching.max_items);
+        let mut batch = Vec::new();
+        let mut room = batching.max_items;
         while room > 0
             && let Some(Group { items, .. }) = state.take_group(room)
         {

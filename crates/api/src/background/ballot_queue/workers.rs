@@ -296,7 +296,8 @@ mod tests {
     #[test]
     fn a_busy_instance_puts_notifications_off_for_five_seconds_at_most() {
         let list_rounds = |ballots_in_flight| {
-            let (start, mut since) = (Instant::now(), None);
+            let start = Instant::now();
+            let mut since = None;
             Vec::from_iter((0..13).filter(|second| {
                 since = put_off_notifications(since, ballots_in_flight, start + Duration::from_secs(*second));
                 since.is_none()

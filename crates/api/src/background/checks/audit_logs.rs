@@ -34,7 +34,9 @@ fn describe(chain: &ChainStatus) -> Finding {
         format!("小区的操作日志 {}", chain.id)
     };
     let en = format!("audit log {}", chain.id);
-    let (subject, count, head) = (Subject(Topic::AuditLog, [&zh, &en]), chain.valid_entry_count, &chain.head_digest);
+    let subject = Subject(Topic::AuditLog, [&zh, &en]);
+    let count = chain.valid_entry_count;
+    let head = &chain.head_digest;
     match chain.fault {
         None => subject.good([format!("{count} 条，完整。校验值 {head}"), format!("{count} entries, {head}")]),
         Some(cause) => subject.bad([format!("断在 {count} {cause}；"), format!("broken at {count} {cause}; ")], REPORT_TAMPERING),

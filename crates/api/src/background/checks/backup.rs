@@ -56,7 +56,8 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
     let Some(last) = backups.last() else {
         return subject.bad([format!("{path} 里还没有备份；"), format!("there is none in {path} yet; ")], BACK_UP_NOW);
     };
-    let ([local_time, time], count) = (describe_time(last.made_at), backups.len());
+    let [local_time, time] = describe_time(last.made_at);
+    let count = backups.len();
     if setup.now.saturating_sub(last.made_at) > MAX_BACKUP_AGE_MS {
         let state = [
             format!("最近一份是{local_time} 的，已经超过两天；"),

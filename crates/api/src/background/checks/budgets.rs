@@ -31,7 +31,8 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
 }
 
 fn list_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec<Finding>, StoreError> {
-    let (mut voting, mut others) = (Vec::new(), Vec::new());
+    let mut voting = Vec::new();
+    let mut others = Vec::new();
     for (share, shortage) in usage::list_sms_shortages(conn, setup.budgets, setup.now)? {
         let lines = if share == Share::VotingCodes { &mut voting } else { &mut others };
         lines.push(describe_sms(share, &shortage));
@@ -51,7 +52,8 @@ fn list_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec<Finding
 }
 
 fn summarize(subject: Subject<'_>, lines: &[Text<String>], advice: Text<&str>) -> Option<Finding> {
-    let (mut chinese, mut english) = (String::new(), String::new());
+    let mut chinese = String::new();
+    let mut english = String::new();
     for [zh, en] in lines.iter().take(MAX_NAMED) {
         chinese.extend([zh.as_str(), "；"]);
         english.extend([en.as_str(), "; "]);
@@ -90,7 +92,9 @@ fn describe_sms(share: Share, Shortage { spender, used, limit }: &Shortage) -> T
 }
 
 fn describe_storage(Shortage { spender, used, limit }: &Shortage) -> Text<String> {
-    let ([zh, en], used_mib, limit_mib) = (name_spender(spender), used >> 20, limit >> 20);
+    let [zh, en] = name_spender(spender);
+    let used_mib = used >> 20;
+    let limit_mib = limit >> 20;
     [format!("{zh}已存 {used_mib} MB，最多 {limit_mib} MB"), format!("{en} stores {used_mib} of {limit_mib} MiB")]
 }
 
@@ -109,7 +113,8 @@ fn check_room(conn: &mut Connection, setup: &Setup<'_>) -> Result<Option<Finding
             ],
         )));
     };
-    let (free_mib, reserved_mib) = (free_bytes >> 20, room.reserved_bytes >> 20);
+    let free_mib = free_bytes >> 20;
+    let reserved_mib = room.reserved_bytes >> 20;
     let advice = if database_mib.is_some() {
         [
             "请加大数据库的磁盘，再在“系统”页的“用量和额度”里调高数据库的容量",

@@ -120,7 +120,8 @@ fn fetch_validity(host: &str, port: u16, roots: RootCertStore, now: u64) -> io::
 }
 
 fn describe_validity(validity: &RangeInclusive<u64>, now: u64, has_private_roots: bool) -> Finding {
-    let (lifetime, left) = (validity.end().saturating_sub(*validity.start()), validity.end().saturating_sub(now));
+    let lifetime = validity.end().saturating_sub(*validity.start());
+    let left = validity.end().saturating_sub(now);
     let days = left.div_euclid(DAY_SECS);
     // A proxy renews when a third of the lifetime is left, and some certificates live for only a few days.
     let level = if days < 7 && left < lifetime.div_euclid(12) {

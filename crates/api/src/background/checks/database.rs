@@ -92,7 +92,8 @@ fn check_guards(conn: &mut Connection) -> Finding {
 
 /// Checks whether the machine's time can be believed.
 fn check_clock(conn: &mut Connection, setup: &Setup<'_>) -> Finding {
-    let (subject, [local_now, now]) = (Subject(Topic::Clock, ["时间", "clock"]), describe_time(setup.now));
+    let subject = Subject(Topic::Clock, ["时间", "clock"]);
+    let [local_now, now] = describe_time(setup.now);
     let detect_jump = if setup.is_running { clock::detect_runtime_jump } else { clock::detect_long_downtime };
     match if setup.has_test_clock { Ok(None) } else { detect_jump(conn, setup.now) } {
         Ok(None) => subject.good([&local_now, &now]),
@@ -129,7 +130,8 @@ fn check_writing(conn: &mut Connection) -> Finding {
 /// Checks whether the database is a copy that no service has seen yet, and whether a failover would be handled as the operator
 /// thinks.
 fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Finding> {
-    let (subject, mut findings) = (Subject(Topic::Database, ["备份和备库", "copies and standbys"]), Vec::new());
+    let subject = Subject(Topic::Database, ["备份和备库", "copies and standbys"]);
+    let mut findings = Vec::new();
     // A standby does not tell its timeline, and is reported as read-only.
     if store::is_read_only(conn).unwrap_or(true) {
         return findings;
@@ -225,7 +227,8 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
         }
     }));
     for MissingHolidays { poll, year, is_fixable } in &polls {
-        let (zh, en) = (format!("放假安排 {poll}"), format!("holidays {poll}"));
+        let zh = format!("放假安排 {poll}");
+        let en = format!("holidays {poll}");
         let subject = Subject(Topic::Holidays, [&zh, &en]);
         findings.push(if *is_fixable {
             subject.note(

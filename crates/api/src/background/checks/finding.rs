@@ -55,7 +55,8 @@ impl Subject<'_> {
             Some((state, advice)) => (format!("{state}{full_stop}"), advice.to_owned()),
             None => (text.to_owned(), String::new()),
         };
-        let (zh, en) = (split(zh, "。"), split(en, ". "));
+        let zh = split(zh, "。");
+        let en = split(en, ". ");
         self.finding(level, [zh.0, en.0], [zh.1, en.1])
     }
 

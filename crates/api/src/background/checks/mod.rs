@@ -122,8 +122,10 @@ fn check_proxies(setup: &Setup<'_>) -> Option<Finding> {
 }
 
 fn check_disk(name: Text<&str>, disk: Option<DiskSpace>) -> Option<Finding> {
-    let (subject, disk) = (Subject(Topic::Disk, name), disk?);
-    let (free_mib, folder) = (disk.free_bytes >> 20, disk.folder.display());
+    let subject = Subject(Topic::Disk, name);
+    let disk = disk?;
+    let free_mib = disk.free_bytes >> 20;
+    let folder = disk.folder.display();
     let free = if free_mib < 2048 { format!("还剩 {free_mib} MB") } else { format!("还剩 {} GB", free_mib >> 10) };
     let level = match disk.free_space_level() {
         FreeSpace::Enough => return Some(subject.good([free, format!("{free_mib} MiB free")])),

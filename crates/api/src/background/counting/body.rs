@@ -41,7 +41,8 @@ impl MessageBody for FileBody {
         if remaining == 0 {
             return Poll::Ready(None);
         }
-        let (file, offset) = (self.file.clone(), self.offset);
+        let file = self.file.clone();
+        let offset = self.offset;
         let max_len = usize::try_from(remaining).unwrap_or(CHUNK_BYTES).min(CHUNK_BYTES);
         let pending_read = self.pending_read.get_or_insert_with(|| spawn_blocking(move || file.read(offset, max_len)));
         let result = match Pin::new(pending_read).poll(cx) {

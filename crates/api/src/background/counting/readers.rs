@@ -26,7 +26,9 @@ pub fn has_credentials(call: &Call) -> bool {
 /// Checks that the caller may download this file of a record. Logs the download if the record is not public. Returns whether the
 /// record is public.
 pub async fn authorize_download(call: &Call, poll: &str, file: &'static str) -> Result<bool, Problem> {
-    let (audience, poll, secret) = (find_audience(call, poll).await?, poll.to_owned(), call.secret());
+    let audience = find_audience(call, poll).await?;
+    let poll = poll.to_owned();
+    let secret = call.secret();
     match audience {
         Audience::Public => return Ok(true),
         Audience::Nobody => return Err(call.problem(Refusal::Erased.into())),

@@ -42,7 +42,8 @@ impl CachedFile {
     /// Reads the file once to compute its digest and length.
     pub fn new(mut file: File) -> io::Result<Self> {
         file.rewind()?;
-        let (mut hasher, mut length) = (Hasher::default(), 0_u64);
+        let mut hasher = Hasher::default();
+        let mut length = 0_u64;
         let mut buffer = vec![0; CHUNK_BYTES];
         loop {
             let count = file.read(&mut buffer)?;
@@ -115,7 +116,8 @@ impl Cached for RecordFiles {
 
 /// Returns the current files of a poll, and builds them if they are not cached. That takes seconds for 10,000 ballots.
 pub fn get_or_build_record(service: &Service, poll: &str) -> Result<Arc<RecordFiles>> {
-    let (cache, stage) = (&service.caches().files, transaction::read(service, |ctx| counting::current_record_stage(ctx, poll))?);
+    let cache = &service.caches().files;
+    let stage = transaction::read(service, |ctx| counting::current_record_stage(ctx, poll))?;
     let files = cache.get_or_load(poll, || build_record(service, poll))?;
     if files.stage == stage {
         return Ok(files);

@@ -41,7 +41,8 @@ fn run_due_steps(service: &Service, mut retry_at: HashMap<String, Instant>) -> H
         }
     };
     for due in due_steps.into_iter().filter(|due| !retry_at.contains_key(&due.poll)).collect::<Vec<_>>() {
-        let (poll, step) = (&due.poll, due.step);
+        let poll = &due.poll;
+        let step = due.step;
         match run_step(service, &due) {
             Ok(true) => tracing::info!(%poll, ?step, "counting went on"),
             Ok(false) => {}

@@ -64,7 +64,8 @@ impl SenderThreads {
         let mut senders = Self { stop_signal: Arc::default(), threads: Vec::new() };
         let jobs: [fn(&Service, &StopSignal); 2] = [run_sender, run_report_puller];
         for job in jobs {
-            let (service, stop) = (service.clone(), senders.stop_signal.clone());
+            let service = service.clone();
+            let stop = senders.stop_signal.clone();
             let thread = std::thread::Builder::new().name("courier".into()).spawn(move || job(&service, &stop));
             match thread {
                 Ok(thread) => senders.threads.push(thread),
@@ -162,7 +163,8 @@ impl<'s> Courier<'s> {
     }
 
     fn start_call(&mut self, scope: &'s Scope<'s, '_>, message: OutgoingMessage) {
-        let (service, is_urgent) = (self.service, message.urgent);
+        let service = self.service;
+        let is_urgent = message.urgent;
         let Some(gateway) = service.sms().gateway.as_deref() else { return };
         // The list in memory takes no time, and is read in the order in which it is written.
         if service.sms().way() == Way::Outbox {

@@ -241,7 +241,8 @@ impl SmsSender {
             }
             None => (Way::Nowhere, None, None),
         };
-        let (signature, host) = (settings.signature.clone(), host.to_owned());
+        let signature = settings.signature.clone();
+        let host = host.to_owned();
         Ok(Self {
             mode,
             gateway,

@@ -87,7 +87,8 @@ fn flatten_alpha(picture: &DynamicImage) -> RgbImage {
 
 /// Computes `colour · alpha + white · (1 − alpha)`. An `alpha` of 255 means 1 (opaque).
 fn blend_with_white(colour: u8, alpha: u8) -> u8 {
-    let (colour, alpha) = (u32::from(colour), u32::from(alpha));
+    let colour = u32::from(colour);
+    let alpha = u32::from(alpha);
     let background = 255_u32.saturating_sub(alpha).saturating_mul(255);
     let mixed = colour.saturating_mul(alpha).saturating_add(background).div_euclid(255);
     u8::try_from(mixed).unwrap_or(u8::MAX)

@@ -49,7 +49,8 @@ fn build_check_link(
 
 /// What the estate's page says beside the entry, and a reader of the sheet has to know too.
 fn list_remarks(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<Vec<String>, Error> {
-    let (row, mut remarks) = (&entry.row, Vec::new());
+    let row = &entry.row;
+    let mut remarks = Vec::new();
     if row.resembles_result() {
         remarks.push("本公告由工作人员填写，不是本系统计票的结果。".to_owned());
     }
@@ -58,7 +59,8 @@ fn list_remarks(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<Vec<String
     }
     if let Some(Remainder { period, accounts, settlement, .. }) = board::find_first_figures(ctx, entry)? {
         remarks.extend(period.zip(accounts).map(|(period, accounts)| {
-            let (from, until) = (spoken(period.from), spoken(period.until));
+            let from = spoken(period.from);
+            let until = spoken(period.until);
             format!(
                 "（这是更正，正确的数字在下面。最初公布的旧数字是：{from}至{until}，期初余额 {} 元，收入 {} 元，支出 {} 元，期末余额 {} 元。）",
                 Balance(accounts.opening),
@@ -93,7 +95,8 @@ pub fn render_entry(
     };
     let check_link = build_check_link(ctx, service, community, &entry.row)?;
     let text = content.to_notice(list_remarks(ctx, entry)?);
-    let (issuer, date) = (part_text(&text, Part::Signature), part_text(&text, Part::Date));
+    let issuer = part_text(&text, Part::Signature);
+    let date = part_text(&text, Part::Date);
     let mut frame = Frame::new(service, community, issuer, ctx.now).with_signature(issuer, date);
     if entry.row.relayed_by.is_some() {
         frame.closing = Closing::Copy;
@@ -128,7 +131,8 @@ pub fn render_entry(
 
 /// Renders the poster. It has no date and names no poll, so it can hang for years.
 pub fn render_stair_poster(ctx: &Context<'_>, service: &Service, community: &Community) -> Result<Document, Error> {
-    let (link, estate_mark) = (page_url(service, community), describe_fingerprint(ctx, &community.id)?);
+    let link = page_url(service, community);
+    let estate_mark = describe_fingerprint(ctx, &community.id)?;
     let body = html! {
         @if let Some(code) = render_qr(&link) { (code) }
         @if community.rehearsal_of.is_some() {

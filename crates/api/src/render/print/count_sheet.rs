@@ -64,7 +64,8 @@ mod tests {
             max: 1,
             question: "是否选聘<绿园>物业".into(),
         };
-        let (weight, zero) = (Weight { people: 2, area: 17_856 }, Weight::ZERO);
+        let weight = Weight { people: 2, area: 17_856 };
+        let zero = Weight::ZERO;
         let totals = QuestionTotals { options: vec![weight, zero, zero], valid: weight, blank: zero, invalid: zero };
         let tellers = ["王小明".to_owned(), "王小明（二）".to_owned()];
         let serials = Serials { printed: 5, issued: 3, unused: 2, returned: 2, outstanding: 1, valid: 2, void: 0, duplicate: 0 };

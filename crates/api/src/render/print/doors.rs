@@ -75,7 +75,8 @@ fn render_remarks(calendar: &Calendar, row: &RegisterRow) -> Markup {
     let visits = &row.household.visits;
     let is_notable = |visit: &&Visit| visit.has_conflict || matches!(visit.outcome, Outcome::NobodyHome | Outcome::Refused);
     let describe_visit = |visit: &Visit| {
-        let (at, visitor) = (format_time(calendar, visit.row.visited_at), &visit.visitor);
+        let at = format_time(calendar, visit.row.visited_at);
+        let visitor = &visit.visitor;
         format!("{at} {visitor}：{}{}", outcome_label(visit.outcome), if visit.has_conflict { "（待核对）" } else { "" })
     };
     let notes = [

@@ -14,7 +14,8 @@ use crate::state::service::Service;
 
 /// Takes nothing from the term, so that a reprint says what the members signed.
 pub fn render_minutes(service: &Service, estate: &Community, meeting: &Meeting, minutes: &Minutes) -> Document {
-    let (mut sheet, plan) = (Report::new("业主委员会会议记录"), &meeting.plan);
+    let mut sheet = Report::new("业主委员会会议记录");
+    let plan = &meeting.plan;
     let posted = meeting.called_on.map_or_else(|| "会前没有在小区主页上公告".to_owned(), spoken);
     let guests = if minutes.guests.is_empty() { "无" } else { &minutes.guests };
     sheet.add_text(format!(

@@ -85,7 +85,8 @@ fn build_lines(notice: &Notice) -> Vec<Line> {
     let split_lines = |text: &str| -> Vec<Line> {
         text.split('\n').filter(|line| !line.trim().is_empty()).map(|line| Line::Text(line.trim().to_owned())).collect()
     };
-    let (mut lines, mut heading_count) = (Vec::new(), 0_usize);
+    let mut lines = Vec::new();
+    let mut heading_count = 0_usize;
     for part in &notice.parts {
         let text = part.text.as_str();
         if let Some(heading) = part_heading(notice.kind, part.part) {
@@ -171,9 +172,11 @@ impl NoticePage<'_> {
     }
 
     fn render(&self) -> Markup {
-        let (issuer, lines) = (part_text(self.text, Part::Signature), build_lines(self.text));
+        let issuer = part_text(self.text, Part::Signature);
+        let lines = build_lines(self.text);
         let warning_count = self.corrected_by.len().saturating_add(usize::from(self.digest.is_none()));
-        let (imprint, has_checkpoint) = (self.list_digests(), self.check_link.is_some());
+        let imprint = self.list_digests();
+        let has_checkpoint = self.check_link.is_some();
         let extra_heights = [
             (count_lines(issuer, 18, 0), 12_000),
             (count_lines(&self.title, 20, 0), 10_000),

@@ -44,7 +44,8 @@ fn load_photos(ctx: &mut Context<'_>, poll: &Poll, reader: Audience) -> Result<P
         return Ok(photos);
     }
     for digest in poll.election().into_iter().flat_map(|election| &election.candidates).filter_map(|candidate| candidate.photo) {
-        let (id, digest) = (&poll.row.id, digest.to_string());
+        let id = &poll.row.id;
+        let digest = digest.to_string();
         let source = if reader == Audience::Office {
             match nominations::published_photo(ctx, id, &digest) {
                 Err(Error::NotFound) => continue,
@@ -66,7 +67,9 @@ pub fn render_notice(
     notice: &Notice,
     reader: Option<Audience>,
 ) -> Result<Document, Error> {
-    let (origin, digest, page) = (service.web_origin(), notice.row.digest.as_deref(), public_page_url(service, poll));
+    let origin = service.web_origin();
+    let digest = notice.row.digest.as_deref();
+    let page = public_page_url(service, poll);
     let public_link = poll.row.public_since.map(|_| page.as_str());
     let qr_link = match (public_link, digest) {
         // The poll has no public page until the roll is published. Link to the notice instead; it will link to that page later.
@@ -75,7 +78,8 @@ pub fn render_notice(
         }
         _ => qr_target(&page, notice.text.kind),
     };
-    let (frame, text) = (Frame::for_poll(ctx, service, poll)?.with_qr(qr_link), notice.to_marked_text(ctx)?);
+    let frame = Frame::for_poll(ctx, service, poll)?.with_qr(qr_link);
+    let text = notice.to_marked_text(ctx)?;
     // The annexes are signed like their notice, because each hangs on the board by itself.
     let frame = frame.with_signature(part_text(&text, Part::Signature), part_text(&text, Part::Date));
     let annexes =
@@ -104,7 +108,8 @@ fn render_annexes(
 ) -> Result<Markup, Error> {
     let package = polls::package(ctx, poll)?;
     let frame = &frame.clone().with_subject(&heading(&package.community, &poll.title_with_extent()));
-    let (listed, mut pages) = (notices::list_annexes(ctx, poll, notice, reader)?, Vec::new());
+    let listed = notices::list_annexes(ctx, poll, notice, reader)?;
+    let mut pages = Vec::new();
     // The notice still names its annex, so an owner would look for it.
     if listed.is_empty() && reader == Audience::Public && matches!(notice.text.kind, Kind::Roll | Kind::Candidates) {
         let text = "附件里有个人信息。公示的时间过了，或者已经公布了新的版本，网上就不再显示。要查看的，请联系公告上写的受理人。";

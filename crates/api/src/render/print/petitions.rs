@@ -26,7 +26,8 @@ fn describe_weight(weight: Weight) -> String {
 }
 
 fn describe_threshold(petition: &Petition) -> String {
-    let (rule, all) = (&petition.rules.threshold, petition.entitled());
+    let rule = &petition.rules.threshold;
+    let all = petition.entitled();
     let (people, area) = rule.value.needed((all.people, all.area));
     let needed = match (area, rule.value) {
         (None, _) => format!("{people} 人"),
@@ -94,7 +95,8 @@ pub fn render_form(ctx: &mut Context<'_>, service: &Service, petition: &Petition
 /// The table with names. A supervisor also gets what the roll says of each signature, which the initiator may not always learn.
 pub fn render_table(ctx: &mut Context<'_>, service: &Service, petition: &Petition, for_supervisor: bool) -> Result<Document> {
     let community = communities::load_public(ctx, &petition.row.community_id)?;
-    let (signed, mut counted) = (signatures::count_signers(ctx, petition)?, signatures::list_valid_signatures(ctx, petition)?);
+    let signed = signatures::count_signers(ctx, petition)?;
+    let mut counted = signatures::list_valid_signatures(ctx, petition)?;
     let is_reduced = !for_supervisor && disclosure::reduce_for_initiator(petition, &mut counted);
     let check = if for_supervisor { supervision::check_against_roll(ctx, petition, &counted)? } else { None };
     let evidence = lines::load_evidence(ctx, &petition.list)?;

@@ -48,7 +48,8 @@ pub fn offer_label(item: &ItemTotals, position: usize) -> &'static str {
 /// Returns hundredths of a percent, rounded down so that a missed threshold never looks reached. But two thirds gives at least
 /// 6667, and more than half gives at least 5001. `percent` in `src/web/src/base/figures.ts` does the same.
 fn to_basis_points(part: u64, total: u64) -> Option<u128> {
-    let (part, total) = (u128::from(part), u128::from(total));
+    let part = u128::from(part);
+    let total = u128::from(total);
     let min_basis_points = if part.saturating_mul(3) >= total.saturating_mul(2) {
         6_667
     } else if part.saturating_mul(2) > total {
@@ -84,7 +85,8 @@ impl Poster<'_> {
     /// Renders the poster as one page of a larger document.
     pub fn render(&self) -> Markup {
         let figures = &self.result.figures;
-        let (entitled, took_part) = (figures.participation.entitled, figures.participation.took_part);
+        let entitled = figures.participation.entitled;
+        let took_part = figures.participation.took_part;
         let no_quorum_count =
             figures.items.iter().filter(|item| item.readings.by_rule.verdict == Verdict::TooFewTookPart).count();
         let verdict = match no_quorum_count {
@@ -131,7 +133,8 @@ impl Poster<'_> {
         let indices_of = |names: &[String]| -> Vec<usize> {
             names.iter().filter_map(|name| item.options.iter().position(|answer| answer.name == *name)).collect()
         };
-        let (by_lot, alternates_by_lot) = (indices_of(&self.result.elected_by_lot), indices_of(&self.result.alternates_by_lot));
+        let by_lot = indices_of(&self.result.elected_by_lot);
+        let alternates_by_lot = indices_of(&self.result.alternates_by_lot);
         let elected_indices: Vec<usize> = reading.elected.iter().chain(&by_lot).copied().collect();
         let mut unelected: Vec<(usize, &OptionVotes)> =
             item.options.iter().enumerate().filter(|(index, _)| !elected_indices.contains(index)).collect();
@@ -235,7 +238,9 @@ mod tests {
                 "resume": "教数学二十八年，做社区志愿者六年。", "plans": plans, "photo": (index != 2).then_some(photo) });
             serde_json::from_value(fields).unwrap()
         });
-        let (title, scope, vote) = ("选举业主委员会委员".to_owned(), Scope::Whole, CommitteeVote::UpToSeats);
+        let title = "选举业主委员会委员".to_owned();
+        let scope = Scope::Whole;
+        let vote = CommitteeVote::UpToSeats;
         let election =
             CommitteeItem { title, text: String::new(), scope, seats: 5, alternates: 2, vote, candidates: candidates.collect() };
         let weight = |people: u64| json!({ "people": people, "area": people * 8_956 });
@@ -278,7 +283,8 @@ mod tests {
         });
         let figures = serde_json::from_value(figures).unwrap();
         let result = &ResultFigures { figures, elected_by_lot: Vec::new(), alternates_by_lot: Vec::new() };
-        let (frame, photos) = (&Frame::example("#/result", "扫码看结果"), &PhotoUrls::new());
+        let frame = &Frame::example("#/result", "扫码看结果");
+        let photos = &PhotoUrls::new();
         let remark = "提异议的期限和方式见《表决结果公示》。";
         let page = Poster { frame, result, election: None, photos, remark }.to_document().to_html();
         assert_eq!(["（可进入第二轮）", "（选定）", "37.03%", "<绿园>"].map(|text| page.matches(text).count()), [2, 0, 2, 0]);

@@ -27,7 +27,8 @@ fn cost_label(cost: &Cost) -> String {
 /// Renders the pages of each cost in turn.
 pub(crate) fn render_shares(frame: &Frame, table: &ShareTable) -> Markup {
     let pages = table.units.chunks(ROWS_PER_TABLE.saturating_sub(INTRODUCTION_ROWS).saturating_mul(2));
-    let (count, sum_name) = (pages.len(), if table.is_final_sum { "结算金额" } else { "金额" });
+    let count = pages.len();
+    let sum_name = if table.is_final_sum { "结算金额" } else { "金额" };
     let render_page = |column: usize, cost: &Cost, number: usize, page: &[UnitShares]| {
         let body = html! {
             p { b { (cost_label(cost)) } }
@@ -86,7 +87,9 @@ pub fn build_workbook(table: &ShareTable) -> Result<Vec<u8>, XlsxError> {
 /// The line on a voter's slip. The slip is no ballot, so the line says nothing about a choice.
 pub fn describe_own_shares(shares: &[VoterShare]) -> Option<String> {
     let amounts = shares.iter().map(|share| share.amount);
-    let (item, least, most) = (shares.first()?.item, amounts.clone().min()?, amounts.max()?);
+    let item = shares.first()?.item;
+    let least = amounts.clone().min()?;
+    let most = amounts.max()?;
     Some(if shares.iter().any(|share| share.item != item) {
         "您家各项的预计分摊，见会议公告所附的分摊表。".to_owned()
     } else if least == most {

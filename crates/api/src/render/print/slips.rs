@@ -124,8 +124,10 @@ impl Header {
 
     /// Renders a slip; `None` if the link is too long for a QR code. The help text gets a new line so that the phone number fits.
     fn render_slip(&self, slip: &SlipData) -> Option<Markup> {
-        let (link_qr, serial_qr) = (render_qr(&slip.link)?, render_qr(&slip.serial)?);
-        let (heading, help) = (heading(&self.community, &self.title), self.help_text());
+        let link_qr = render_qr(&slip.link)?;
+        let serial_qr = render_qr(&slip.serial)?;
+        let heading = heading(&self.community, &self.title);
+        let help = self.help_text();
         // A reply that an older release stored has its mark only in the title.
         let heading = if self.letterhead.trial_mark.is_empty() { heading } else { strip_rehearsal_mark(&heading) };
         let is_long = [&heading, &help].into_iter().zip(LARGE_FONT_MAX_LENS).any(|(text, max)| text.chars().count() > max);

@@ -19,7 +19,8 @@ fn stage(plan: &[Stage], phase: Phase) -> Stage {
 
 /// Takes every step at 8:00 of its planned day or when the voting ends, with each notice at its last board at 23:00, `late` days after its step.
 fn follow(set: &RuleSet, history: &History, plan: &[Stage], late: i64) -> Result<Course, CourseRefusal> {
-    let (calendar, from) = (&set.rules().calendar.value, |phase| stage(plan, phase).from);
+    let calendar = &set.rules().calendar.value;
+    let from = |phase| stage(plan, phase).from;
     let morning = |phase| calendar.end_of(from(phase)).unwrap() - 16 * HOUR_MS;
     let posted = |phase| calendar.end_of(add_days(from(phase), late).unwrap()).unwrap() - HOUR_MS;
     let Voting { opens, closes } = Planner::new(set.rules()).propose_voting(from(Phase::Announced), history).unwrap();
@@ -27,7 +28,8 @@ fn follow(set: &RuleSet, history: &History, plan: &[Stage], late: i64) -> Result
     assert!(closes - opens >= ((MIN_VOTING_DAYS - 1) * DAY_MS).min(i64::from(set.rules().vote_window_days.value.max) * DAY_MS));
 
     let objections = Objections::default();
-    let (roll, rules) = (digest("roll"), set.digest());
+    let roll = digest("roll");
+    let rules = set.digest();
     let package = CheckedPackage { digest: digest("package"), roll, rules, candidates: history.elects.then(|| digest("list")) };
     let opening = OpeningSummary { digest: digest("opening"), package: package.digest, roll, rules, closes, extend_until: None };
     let mut acts = vec![chair(morning(Phase::RollPublished), publish_roll())];
@@ -57,7 +59,8 @@ fn follow(set: &RuleSet, history: &History, plan: &[Stage], late: i64) -> Result
 #[test]
 fn no_plan_breaks_a_period_also_if_every_notice_hangs_two_days_late() {
     for set in built_in() {
-        let (id, years) = (&set.rules().id, &set.rules().calendar.value.years);
+        let id = &set.rules().id;
+        let years = &set.rules().calendar.value.years;
         let first = Date::new(*years.iter().min().unwrap(), 1, 1).unwrap();
         let mut followed = 0;
         for formed in first.series(jiff::Span::new().days(1)).take_while(|day| years.contains(&day.year())) {
@@ -145,7 +148,8 @@ fn the_last_day_for_the_notice_of_the_meeting_minds_rest_days() {
 #[test]
 fn the_last_day_to_begin_keeps_a_petitions_limit_and_the_next_day_does_not() {
     for set in built_in() {
-        let (planner, id) = (Planner::new(set.rules()), &set.rules().id);
+        let planner = Planner::new(set.rules());
+        let id = &set.rules().id;
         for limit in date("2026-04-01").series(jiff::Span::new().days(3)).take(120) {
             for elects in [false, true] {
                 let begun = |today| History { petition_limit: Some(limit), ..History::new(today, None, elects) };

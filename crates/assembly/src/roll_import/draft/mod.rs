@@ -170,7 +170,8 @@ impl Draft {
     }
 
     pub(super) fn correct(&mut self, column: Field, from: &str, to: &str, code: Repair) {
-        let (from, to) = (shown(Some(column), from), shown(Some(column), to));
+        let from = shown(Some(column), from);
+        let to = shown(Some(column), to);
         self.corrections.push(Correction { at: self.at, column, from, to, code });
     }
 

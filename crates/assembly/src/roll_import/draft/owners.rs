@@ -22,7 +22,8 @@ use crate::roll_import::value::{date, phone, surname, width};
 impl Draft {
     pub(super) fn read_owners(&mut self, cells: &Cells<'_>, today: Date) {
         let cell = cells.cell(Field::Name);
-        let (share, remark) = (cells.cell(Field::Share), cells.all(Field::Remark));
+        let share = cells.cell(Field::Share);
+        let remark = cells.all(Field::Remark);
         self.co_owned |= [&share.text, &remark, &cell.text].into_iter().any(|text| owner::tells_co_ownership(text));
         self.co_owned |= self.relation == Some(Relation::Owner) && !self.resold;
         // What the file says of its owner is not said of one whom a person has typed.

@@ -15,7 +15,8 @@ pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
     let (rest, divider, mut number) = divided(&text);
     let divider = u8::try_from(divider).unwrap_or(b',');
     let mut reader = csv::ReaderBuilder::new().delimiter(divider).has_headers(false).flexible(true).from_reader(rest.as_bytes());
-    let (mut lines, mut count) = (Vec::new(), 0_usize);
+    let mut lines = Vec::new();
+    let mut count = 0_usize;
     let mut record = csv::StringRecord::new();
     loop {
         // The reader skips empty lines; the spreadsheet program counts them. A cell of several lines is one line there.

@@ -62,7 +62,8 @@ impl<'a> Parser<'a> {
     fn sum(&mut self) -> Option<Cell> {
         let mut value = self.operand()?;
         while let Some(sign) = ['+', '-'].into_iter().find(|sign| self.take(*sign)) {
-            let (left, right) = (millionths(&value)?, millionths(&self.operand()?)?);
+            let left = millionths(&value)?;
+            let right = millionths(&self.operand()?)?;
             value = written(if sign == '+' { left.checked_add(right)? } else { left.checked_sub(right)? });
         }
         Some(value)
@@ -115,7 +116,8 @@ fn call(function: &str, values: &[Cell]) -> Option<Cell> {
         ("SUM", _) => values.iter().try_fold(0_i128, |sum, value| sum.checked_add(millionths(value)?)).map(written),
         ("CONCATENATE" | "CONCAT", _) => Some(Cell::text(values.iter().map(|value| value.text.as_str()).collect::<String>())),
         ("ROUND", [value, digits]) => {
-            let (value, step) = (millionths(value)?, ONE.checked_div(10_i128.checked_pow(digits.text.parse().ok()?)?)?);
+            let value = millionths(value)?;
+            let step = ONE.checked_div(10_i128.checked_pow(digits.text.parse().ok()?)?)?;
             let half = step.div_euclid(2).checked_mul(value.signum())?;
             value.checked_add(half)?.checked_div(step)?.checked_mul(step).map(written)
         }
@@ -130,7 +132,8 @@ fn millionths(cell: &Cell) -> Option<i128> {
 }
 
 fn written(millionths: i128) -> Cell {
-    let (size, one) = (millionths.unsigned_abs(), ONE.unsigned_abs());
+    let size = millionths.unsigned_abs();
+    let one = ONE.unsigned_abs();
     let text = format!("{}{}.{:06}", if millionths < 0 { "-" } else { "" }, size.div_euclid(one), size.rem_euclid(one));
     number_cell(text.trim_end_matches('0').trim_end_matches('.').to_owned())
 }

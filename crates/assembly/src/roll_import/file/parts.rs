@@ -39,7 +39,8 @@ pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Vec<u8>, Impor
         paths: Copies::default(),
         sheets: BTreeSet::new(),
     };
-    let (mut is_workbook, mut is_other) = (false, false);
+    let mut is_workbook = false;
+    let mut is_other = false;
     for index in 0..archive.len() {
         let part = archive.by_index(index).map_err(refusal)?;
         // Some exporters write names as Windows does.
@@ -99,7 +100,8 @@ impl Survey<'_> {
         // As calamine has it, so that both stop at the same fault.
         reader.config_mut().check_end_names = false;
         reader.config_mut().expand_empty_elements = true;
-        let (mut buffer, mut depth) = (Vec::new(), 0_usize);
+        let mut buffer = Vec::new();
+        let mut depth = 0_usize;
         loop {
             buffer.clear();
             reader.get_mut().set_limit(MAX_EVENT);

@@ -44,7 +44,8 @@ fn is_range_safe(text: &[u8]) -> bool {
 fn row_and_column(text: &[u8]) -> Option<(u32, u32)> {
     let (letters, rest) = text.split_at_checked(text.iter().take_while(|byte| byte.is_ascii_alphabetic()).count())?;
     let add = |sum: u32, letter: &u8| sum.checked_mul(26)?.checked_add(u32::from(letter & 0x1f));
-    let (row, column) = (number(rest)?, letters.iter().try_fold(0, add)?);
+    let row = number(rest)?;
+    let column = letters.iter().try_fold(0, add)?;
     (row.max(column) < 1 << 30).then_some((row, column))
 }
 

@@ -91,7 +91,8 @@ impl Globals {
     }
 
     fn add_sheet(&mut self, record: &mut Record<'_>) -> Result<(), ImportRefusal> {
-        let (start, [state, kind, length]) = (record.size()?, record.bytes()?);
+        let start = record.size()?;
+        let [state, kind, length] = record.bytes()?;
         // Other kinds are charts and macros.
         if kind == 0 {
             self.sheets.push((record.characters(length.into())?, (state & 3 == 0).then_some(start)));
@@ -100,7 +101,9 @@ impl Globals {
     }
 
     fn read_sheet(&self, stream: &[u8], budget: &mut Budget) -> Result<Grid, ImportRefusal> {
-        let (mut grid, mut depth, mut last) = (Grid::default(), 0_usize, (0, 0));
+        let mut grid = Grid::default();
+        let mut depth = 0_usize;
+        let mut last = (0, 0);
         for (kind, mut record) in records(stream) {
             match kind {
                 BOF => depth = depth.saturating_add(1),

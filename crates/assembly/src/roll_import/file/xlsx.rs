@@ -36,7 +36,8 @@ fn refusal(error: &XlsxError) -> ImportRefusal {
 
 fn sheet(workbook: &mut Xlsx<Cursor<&[u8]>>, name: String, budget: &mut Budget) -> Result<Sheet, ImportRefusal> {
     let from_1904 = workbook.has_1904_epoch();
-    let (mut grid, mut formulas) = (Grid::default(), Formulas::new());
+    let mut grid = Grid::default();
+    let mut formulas = Formulas::new();
     let mut reader = workbook.worksheet_cells_reader(&name).map_err(|error| refusal(&error))?;
     while let Some(found) = reader.next_cell_with_formula_metadata().map_err(|error| refusal(&error))? {
         let cell = cell(&found.value, from_1904);

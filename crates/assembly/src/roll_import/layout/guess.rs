@@ -119,7 +119,8 @@ fn places(columns: &mut [Column], lines: &[Line]) {
 /// Of the cells with content, how many of a hundred look like it; 0 if there are none.
 pub(super) fn share(lines: &[Line], index: usize, looks: Look) -> usize {
     let cells = lines.iter().filter_map(|line| line.cell(index)).filter(|cell| !cell.is_blank()).take(SAMPLE);
-    let (mut all, mut like) = (0_usize, 0_usize);
+    let mut all = 0_usize;
+    let mut like = 0_usize;
     for cell in cells {
         all = all.saturating_add(1);
         like = like.saturating_add(usize::from(looks(cell.text.trim(), cell.kind)));

@@ -328,7 +328,8 @@ pub(super) const BY_PART: usize = 100;
 /// A heading without spaces, stars, units and notes in brackets.
 pub(super) fn heading(text: &str) -> String {
     let text = tight(text).to_lowercase();
-    let (mut bare, mut depth) = (String::new(), 0_u32);
+    let mut bare = String::new();
+    let mut depth = 0_u32;
     for character in text.chars() {
         match character {
             '(' | '【' | '[' | '〔' => depth = depth.saturating_add(1),

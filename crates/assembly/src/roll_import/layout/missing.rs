@@ -33,7 +33,9 @@ pub fn describe_missing_columns(book: &Book) -> Option<Text<String>> {
         let (zh, en): (Vec<&str>, Vec<&str>) = names.unzip();
         (zh.join("、"), en.join(english))
     };
-    let ((has_zh, has_en), (lacks_zh, lacks_en), number) = (list(true, " and "), list(false, " and no "), line.number);
+    let (has_zh, has_en) = list(true, " and ");
+    let (lacks_zh, lacks_en) = list(false, " and no ");
+    let number = line.number;
     let (sheet_zh, sheet_en) = match sheet.name.as_str() {
         "" => (String::new(), String::new()),
         name => (format!("工作表“{name}”"), format!(" of sheet “{name}”")),

@@ -66,7 +66,8 @@ impl Column {
 
     /// Whether a cell repeats the heading, one of its two lines, or another word for it.
     pub(super) fn is_headed(&self, text: &str) -> bool {
-        let (own, text) = (heading(&self.heading), heading(text));
+        let own = heading(&self.heading);
+        let text = heading(text);
         !text.is_empty()
             && (own.starts_with(&text)
                 || own.ends_with(&text)

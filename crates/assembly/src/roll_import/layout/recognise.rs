@@ -65,7 +65,9 @@ fn lay_out(position: usize, sheet: &Sheet, table: Table, mapping: &Mapping) -> L
             by_field.entry((field, role)).or_default().push(index);
         }
     }
-    let (name, marks, open_rows) = (sheet.name.clone(), BTreeMap::new(), BTreeMap::new());
+    let name = sheet.name.clone();
+    let marks = BTreeMap::new();
+    let open_rows = BTreeMap::new();
     let mut layout = Layout { sheet: name, heading_line, columns, position, lines, by_field, section, notes, marks, open_rows };
     // 车位号, 商铺号, 车位面积.
     let [room, area] = [Field::Room, Field::Area].map(|field| word::purpose_of_title(layout.heading_of(field)));

@@ -262,9 +262,11 @@ fn read_column(entries: &[Entry<'_>], title: &str, field: Option<Field>, rows: u
         is_about_owner || entries.iter().all(|entry| is_word(&entry.text.to_lowercase(), "sold active current valid owner"));
     // Elsewhere these say how the owner came by the flat.
     let tells_events = !has_word(title, "方式 原因 类型 渠道");
-    let (mut marks, mut sold) = (Vec::new(), Vec::new());
+    let mut marks = Vec::new();
+    let mut sold = Vec::new();
     for Entry { line, text, names } in entries.iter().filter(|entry| voice != Voice::Words || may_have_word(entry.text)) {
-        let (bare, text) = (tight(text).to_lowercase(), plain(text));
+        let bare = tight(text).to_lowercase();
+        let text = plain(text);
         // Programs put their code in front: `2-历史`.
         let alone = bare.trim_matches(|sign: char| !sign.is_alphabetic()).trim_start_matches(['已', '经']);
         // Remarks are searched for a death when their row is read.
@@ -320,7 +322,8 @@ fn only_text(line: &Line) -> Option<&str> {
 fn mark_below_titles(layout: &Layout, sheet: &Sheet, lines: &[Line]) -> BTreeMap<u32, Mark> {
     let above = sheet.lines.iter().take_while(|line| Some(line.number) < layout.heading_line).last();
     let of_table = read_title(&sheet.name).or_else(|| read_title(only_text(above?)?));
-    let (mut marks, mut current) = (BTreeMap::new(), None);
+    let mut marks = BTreeMap::new();
+    let mut current = None;
     for line in lines {
         match only_text(line) {
             Some(title) => current = read_title(title),

@@ -92,7 +92,8 @@ fn find_blocks(columns: &[Column]) -> Vec<Vec<usize>> {
     let is_list = |range: Range<usize>| [unit, &[Field::Name], &[Field::Area]].iter().all(|fields| has(range.clone(), fields));
     let is_wide =
         |own: &Meaning| matches!(own, Meaning::Part | Meaning::Floor | Meaning::Field(Field::Building | Field::Stair, _));
-    let (mut blocks, mut start) = (Vec::new(), 0);
+    let mut blocks = Vec::new();
+    let mut start = 0;
     for (index, (column, own)) in columns.iter().zip(&meanings).enumerate() {
         let again = !column.heading.is_empty() && columns.get(start).is_some_and(|first| first.heading == column.heading);
         let begins = again || is_wide(own) || matches!(own, Meaning::Field(Field::Room | Field::Address, _));
@@ -150,7 +151,8 @@ fn head_at(lines: &[Line], index: usize, mapping: &Mapping) -> Option<Head> {
     let is_title =
         own.iter().any(|text| text.contains(':')) || Section::of_line(line).is_some_and(|title| !title.building.is_empty());
     if let Some(below) = lines.get(index.saturating_add(1)).filter(|below| !is_title && can_be_headings(below)) {
-        let (lower, both) = (alone(below), together(line, below));
+        let lower = alone(below);
+        let both = together(line, below);
         let is_row = lower.iter().any(|text| text.parse::<u32>().is_ok());
         let both_score = score(&both, mapping);
         if !is_row && both_score > own_score && both_score >= score(&lower, mapping) {
@@ -181,7 +183,8 @@ fn alone(line: &Line) -> Vec<String> {
 
 /// Two lines of headings. An upper one holds for the columns to its right that have none: `面积` over `套内`, `公摊`, `建筑`.
 fn together(above: &Line, line: &Line) -> Vec<String> {
-    let (upper, lower) = (alone(above), alone(line));
+    let upper = alone(above);
+    let lower = alone(line);
     let mut group = "";
     let join = |index| {
         let [upper, lower] = [&upper, &lower].map(|texts| texts.get(index).map_or("", String::as_str));
@@ -213,9 +216,13 @@ fn together(above: &Line, line: &Line) -> Vec<String> {
 
 /// The number of headings that are understood; 0 if these are no headings of a list of units or owners.
 fn score(headings: &[String], mapping: &Mapping) -> usize {
-    let (mut fields, mut understood, mut exact, mut has_key) = (BTreeSet::new(), 0_usize, false, false);
+    let mut fields = BTreeSet::new();
+    let mut understood = 0_usize;
+    let mut exact = false;
+    let mut has_key = false;
     for text in headings.iter().filter(|text| !text.is_empty()) {
-        let (said, meaning) = (mapping.of_heading(text), Meaning::of(text));
+        let said = mapping.of_heading(text);
+        let meaning = Meaning::of(text);
         // `房号：3-2-501` is a label of a form, and `请填写房号` a hint.
         if said.is_none() && (text.trim_end_matches(':').contains(':') && !text.contains('(') || heading(text).contains('填')) {
             continue;

@@ -147,7 +147,8 @@ fn card(number: &str) -> Option<(String, Date)> {
     let number = match number.len() {
         18 => number.to_owned(),
         15 => {
-            let (region, rest) = (number.get(..6)?, number.get(6..)?);
+            let region = number.get(..6)?;
+            let rest = number.get(6..)?;
             let body = format!("{region}19{rest}");
             let check = check_of_card(&body)?;
             format!("{body}{check}")

@@ -32,7 +32,8 @@ kernel! {
             }))
         };
         let p = (BigUint::from(1_u8) << 255) - 19_u8;
-        let (x, y) = (load(a), load(b));
+        let x = load(a);
+        let y = load(b);
         let mut product = x;
         product.set_product(&x, &y);
         let results = [x, x.plus(&y), x.minus(&y), x.times(&y), product, x.square(), x.root_power(), x.invert()];

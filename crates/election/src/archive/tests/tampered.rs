@@ -63,7 +63,8 @@ fn rechecked(mut archive: Vec<u8>, at: usize) -> Vec<u8> {
 
 #[test]
 fn headers() {
-    let (start, name) = (place(6), label(6));
+    let start = place(6);
+    let name = label(6);
     let header = |at: u64, field| Fault::Header { offset: start + at, name: name.clone(), field };
     for (at, bytes, field) in [
         (99, &b"x"[..], HeaderField::Name),
@@ -88,7 +89,8 @@ fn headers() {
 
 #[test]
 fn padding_and_ends() {
-    let (start, name) = (place(6), label(6));
+    let start = place(6);
+    let name = label(6);
     assert_eq!(faults(&with_bytes(start + 515, b"\n")), [Fault::Padding { offset: start + 515, name: name.clone() }]);
     assert_eq!(faults(&with_bytes(start + 1023, b"\n")), [Fault::Padding { offset: start + 1023, name: name.clone() }]);
 
@@ -112,12 +114,14 @@ fn padding_and_ends() {
 
 #[test]
 fn names() {
-    let (start, name) = (place(6), label(6));
+    let start = place(6);
+    let name = label(6);
     let wrong = name.replacen(&name[..1], "\\x1b", 1);
     let found = faults(&rechecked(with_bytes(start, b"\x1b"), start as usize));
     assert_eq!(found, [Fault::Name { offset: start, name: wrong.clone() }]);
     // An event whose name is none is still an event.
-    let (start, name) = (place(7), label(7));
+    let start = place(7);
+    let name = label(7);
     let found = faults(&rechecked(with_bytes(start + 65, b"a"), start as usize));
     assert_eq!(found, [Fault::Name { offset: start, name: name.replace(".event", ".avent") }]);
     // The head in another place is an ordinary member nobody asked for.

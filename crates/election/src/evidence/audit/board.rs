@@ -49,7 +49,9 @@ pub(super) fn check_board<R: Read + Seek>(files: &Files<'_, R>, number: i64) -> 
 /// the entries that joined may have gaps.
 fn check_numbers(leaves: &[BoardLeaf]) -> Option<(i64, i64)> {
     let (&BoardLeaf::Start { at, next: first_number }, later_leaves) = leaves.split_first()? else { return None };
-    let (mut expected, mut highest, mut is_restored) = (first_number, 0, false);
+    let mut expected = first_number;
+    let mut highest = 0;
+    let mut is_restored = false;
     for leaf in later_leaves {
         match *leaf {
             BoardLeaf::Entry { number, .. } if number <= highest => return None,

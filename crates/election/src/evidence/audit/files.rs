@@ -44,7 +44,8 @@ impl<'c, R: Read + Seek> Files<'c, R> {
     }
 
     fn check_names(&self) -> Result<(), EvidenceFault> {
-        let (has_board, is_full) = (self.manifest.entry.is_some(), self.manifest.form == Form::Full);
+        let has_board = self.manifest.entry.is_some();
+        let is_full = self.manifest.form == Form::Full;
         let has_list = !has_board || [file::OPENING, file::HASHES, file::END].into_iter().any(|name| self.has(name));
         let groups: [(bool, &[&str]); 4] = [
             (true, &[file::MANIFEST, file::MANIFEST_NOTE, file::README]),

@@ -142,7 +142,8 @@ fn a_poll_cancelled_while_people_vote_has_archives_without_a_sum() {
 #[test]
 fn every_ballot_is_checked_again() {
     let world = World::new();
-    let (good, other) = (world.ballot(0, 1), world.ballot(1, 2));
+    let good = world.ballot(0, 1);
+    let other = world.ballot(1, 2);
     let cast = |voter: usize, ballot: &[u8]| Entry::Ballot { credential: world.credential(voter), sha256: Digest::of(ballot) };
     let history = log(&world, [cast(0, &good), cast(1, &other)]);
     assert!(run(&world, &history, &[good.clone(), other.clone()]).is_ok());

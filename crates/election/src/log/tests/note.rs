@@ -96,8 +96,10 @@ fn what_is_not_a_note_is_refused() {
 
 #[test]
 fn unknown_signers_are_passed_over_and_false_ones_are_not() {
-    let (log, other) = (signer(ORIGIN, KeyKind::Note, 1), signer(ORIGIN, KeyKind::Note, 2));
-    let (a, b) = (signer("a.example.cn", KeyKind::Cosignature, 3), signer("b.example.cn", KeyKind::Cosignature, 4));
+    let log = signer(ORIGIN, KeyKind::Note, 1);
+    let other = signer(ORIGIN, KeyKind::Note, 2);
+    let a = signer("a.example.cn", KeyKind::Cosignature, 3);
+    let b = signer("b.example.cn", KeyKind::Cosignature, 4);
     let mut note = checkpoint().sign(&log).unwrap();
     note.sign(&other, 0);
     note.sign(&a, 1_795_375_819);

@@ -159,7 +159,8 @@ fn voids_name_a_ballot_that_stands() {
 fn a_void_and_a_cancellation_say_why() {
     let void = |reason: &str, authority: &str| Entry::Void { voided: 1, reason: reason.into(), authority: authority.into() };
     let cancel = |reason: Option<&str>| Entry::State { state: State::Cancelled, reason: reason.map(str::to_owned) };
-    let (long, longer) = ("长".repeat(1000), "长".repeat(1001));
+    let long = "长".repeat(1000);
+    let longer = "长".repeat(1001);
     for (entry, field) in [
         (void("冒用\n本人没有投过", "筹备组组长"), None),
         (void(&long, "组长"), None),
@@ -266,7 +267,8 @@ fn times_are_kept() {
         assert_eq!(history.extended, extended, "the new end is told");
         history.faults.into_iter().map(|fault| (fault.index, fault.problem)).collect::<Vec<_>>()
     };
-    let (last, extend) = (END - 1, |until| Entry::Extend { until });
+    let last = END - 1;
+    let extend = |until| Entry::Extend { until };
     assert_eq!(with(None, &[(0, open()), (last, ballot(0, 1)), (END, paper(1)), (END, Entry::Close)]), []);
     let early = [(0, open()), (END, ballot(0, 1)), (last, Entry::Close)];
     assert_eq!(with(None, &early), [(1, LogProblem::Late), (2, LogProblem::ClosedEarly)]);

@@ -27,7 +27,8 @@ fn a_receipt_says_what_the_leaf_says() {
     let world = World::new();
     let (leaves, history, ballots) = world.log();
     let election = world.election();
-    let (service, key) = (world.receipt_signer(), world.opening.receipt_key().unwrap());
+    let service = world.receipt_signer();
+    let key = world.opening.receipt_key().unwrap();
     let good = receipt(&world, &leaves[4]);
     let note = good.sign(&service).unwrap();
     let lines: Vec<&str> = note.text().lines().collect();
@@ -193,9 +194,11 @@ fn the_lists_fit_each_other_and_the_roll() {
             assert_eq!(faults, []);
             list
         };
-        let (people, area) = (parse(&people), parse(&area));
+        let people = parse(&people);
+        let area = parse(&area);
         let see = |m: Materials<'_>| {
-            let (people, area) = ((&people, m.people.1), (&area, m.area.1));
+            let people = (&people, m.people.1);
+            let area = (&area, m.area.1);
             world.opening.faults(&Materials { people, area, areas: &areas, ..m })
         };
         world.with_materials(see)
@@ -237,7 +240,8 @@ fn the_statement_has_one_text() {
     let world = World::new();
     let statement = statement(&world);
     let text = statement.to_string();
-    let (one, two) = ("01".repeat(32), "02".repeat(32));
+    let one = "01".repeat(32);
+    let two = "02".repeat(32);
     assert_eq!(text, format!("yepiao/close/v1|{}|15|{}|{one}|{two}", world.election().phi(), statement.root));
     assert_eq!(text.parse(), Ok(statement.clone()));
     assert_eq!(statement.digest(), Digest::of(text.as_bytes()));

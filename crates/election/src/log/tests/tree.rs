@@ -142,9 +142,11 @@ proptest! {
     #[test]
     fn a_flipped_bit_fails_everywhere(size in 1_usize..200, index: prop::sample::Index, old: prop::sample::Index, bit in 0_usize..256) {
         let hashes = hashes(size);
-        let (index, old) = (index.index(size), old.index(size) + 1);
+        let index = index.index(size);
+        let old = old.index(size) + 1;
         let (root, old_root) = (root(&hashes), root(&hashes[..old]));
-        let (size, position) = (size as u64, index as u64);
+        let size = size as u64;
+        let position = index as u64;
 
         let proof = inclusion_proof(&hashes, position).unwrap();
         prop_assert_eq!(verify_inclusion(hashes[index], position, size, &proof, root), Ok(()));
@@ -157,7 +159,8 @@ proptest! {
         }
 
         let proof = consistency_proof(&hashes, old as u64).unwrap();
-        let (old, new) = ((old as u64, old_root), (size, root));
+        let old = (old as u64, old_root);
+        let new = (size, root);
         prop_assert_eq!(verify_consistency(old, new, &proof), Ok(()));
         prop_assert!(verify_consistency((old.0, flip(&old_root, bit)), new, &proof).is_err());
         prop_assert!(verify_consistency(old, (size, flip(&root, bit)), &proof).is_err());

@@ -70,7 +70,8 @@ fn joint_key(size: u64) -> (Pedersen, Vec<Scalar>) {
     let certs: Vec<SignedMessage> = (1..=size)
         .zip(&keys)
         .map(|(i, key)| {
-            let (verification, encryption) = (public(key), public(&secret("encryption")));
+            let verification = public(key);
+            let encryption = public(&secret("encryption"));
             signed(key, format!(r#"{{"context":{{"group":"Ed25519","size":{size},"threshold":2,"index":{i}}},"verification":"{verification}","encryption":"{encryption}"}}"#))
         })
         .collect();
@@ -117,7 +118,8 @@ impl World {
             let entries: Vec<_> = voters.iter().map(public).zip(weights.iter().copied()).collect();
             CredentialList::to_json(&entries).unwrap()
         };
-        let (people, area) = (list(&[1; 5]), list(&areas));
+        let people = list(&[1; 5]);
+        let area = list(&areas);
 
         let key = |seed: u8| SigningKey::from_seed(&[seed; 32]).unwrap().verifying_key();
         let opening = Opening {
@@ -184,7 +186,8 @@ impl World {
 
     /// What the opening has to fit.
     pub(super) fn with_materials<T>(&self, see: impl FnOnce(Materials<'_>) -> T) -> T {
-        let (people, area) = (CredentialList::parse(&self.people).0, CredentialList::parse(&self.area).0);
+        let people = CredentialList::parse(&self.people).0;
+        let area = CredentialList::parse(&self.area).0;
         see(Materials {
             election: &self.election(),
             trustees: Digest::of(&self.trustees),

@@ -152,7 +152,8 @@ proptest! {
         let majority = if special { Majority::Special } else { Majority::Ordinary };
         let both = |people| w(people, people * 7);
         let total = both(favour + rest + out);
-        let (go, come) = (go.min(favour + rest), come.min(out));
+        let go = go.min(favour + rest);
+        let come = come.min(out);
         let case = |favour, rest| Matter::decide(majority, votes(total, both(favour), both(rest), Weight::ZERO), TAKES_PART).unwrap();
         let carried = |matter: &Matter| matter.readings.by_rule.verdict == MatterVerdict::Carried;
         let stands = case(favour, rest);

@@ -36,7 +36,8 @@ fn what_became_of_a_matter() {
         let matter = Matter::decide(majority, votes, TAKES_PART).unwrap();
         matter_sentence(language, "选聘物业", majority, votes.favour, &matter.readings.by_rule)
     };
-    let (ordinary, special) = (Majority::Ordinary, Majority::Special);
+    let ordinary = Majority::Ordinary;
+    let special = Majority::Special;
     for (sentence, expected) in [
         (say(Chinese, ordinary, 261, 259), "选聘物业：同意 261 人、面积 261.00 ㎡，都过半数，通过（民法典第二百七十八条）。"),
         (

@@ -102,7 +102,8 @@ pub(super) fn seal<T: Serialize, R: CryptoRng + ?Sized>(
     let message = secret_text(&addressed)?;
     let signed = SecretSigned { signature: sign(sender, &message, rng), message };
     let plaintext = json::to_canonical_secret(&signed)?;
-    let (k, r) = (fresh(rng), fresh(rng));
+    let k = fresh(rng);
+    let r = fresh(rng);
     let too_long = || JsonFault::Shape { path: ".".into(), reason: "too long to be encrypted".into() };
     text(&Encrypted::new(key, &plaintext, &r, &k).ok_or_else(too_long)?)
 }
@@ -145,7 +146,8 @@ mod tests {
         let rng = &mut ChaCha20Rng::from_seed([2; 32]);
         let [a, b, c] = [(); 3].map(|()| Member::new(&MemberSeed::random(rng)));
         let point = |encoding: &Encoding| encoding.decode().unwrap();
-        let (from_a, to_b) = (point(&a.verification), point(&b.encryption));
+        let from_a = point(&a.verification);
+        let to_b = point(&b.encryption);
         let sealed = seal(&a, (&to_b, b.encryption), &"secret", rng).unwrap();
         assert_eq!(check(&sealed), Ok(()));
         assert_eq!(open::<String>(&b, &from_a, sealed.as_bytes()), Ok("secret".to_owned()));

@@ -65,7 +65,8 @@ impl Member {
             let text = Zeroizing::new([role, "|", &seed.0].concat());
             Zeroizing::new(Transcript::new(text.as_bytes()).challenge())
         };
-        let (sk, dk) = (derive("sk"), derive("dk"));
+        let sk = derive("sk");
+        let dk = derive("dk");
         let [verification, encryption] = [&sk, &dk].map(|key| Point::generator_times(key).encode());
         Self { sk, dk, verification, encryption }
     }

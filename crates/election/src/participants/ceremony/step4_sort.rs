@@ -52,7 +52,8 @@ impl Certificates {
 
     fn coefficients(&self, keys: &Keys, sent: &SignedMessage) -> Result<Vec<Point>, MessageFault> {
         let Coefficients { coefexps } = json::from_canonical(sent.message.as_bytes())?;
-        let (found, expected) = (coefexps.len(), self.shape().coefficients());
+        let found = coefexps.len();
+        let expected = self.shape().coefficients();
         if found != expected {
             return Err(MessageFault::Degree { found, expected });
         }

@@ -121,7 +121,8 @@ impl Custody {
         let [people, area] = &what.tallies;
         let phi = what.election.phi();
         let mut share = |tally: &[Vec<Ciphertext>]| make_share(phi, &x, tally, rng);
-        let (people, area) = (share(people), share(area));
+        let people = share(people);
+        let area = share(area);
         let strong = decryption(what, owner, Point::generator_times(&x), [&people, &area]).prove(&x, rng)?;
         let statement = what.statement.to_string();
         let contribution = Contribution { statement, owner, people, area, strong };

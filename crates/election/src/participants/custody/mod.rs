@@ -216,7 +216,9 @@ mod tests {
     #[test]
     fn a_key_is_locked_to_one_statement_for_good() {
         let mut custody = Custody::single("王建国", &mut rng());
-        let (first, second, other) = (statement("phi", 7), statement("phi", 8), statement("psi", 7));
+        let first = statement("phi", 7);
+        let second = statement("phi", 8);
+        let other = statement("psi", 7);
         assert_eq!(custody.locked_to(), None);
         assert_eq!(custody.lock(&first), Ok(true));
         for _ in 0..2 {

@@ -125,14 +125,16 @@ impl Seat {
     pub(super) fn new<R: CryptoRng + ?Sized>(shape: Shape, index: usize, rng: &mut R) -> Result<Self, CeremonyFault> {
         let seed = MemberSeed::random(rng);
         let certificate = Member::new(&seed).certify(shape, index, rng)?;
-        let (members, threshold) = (shape.members(), shape.threshold());
+        let members = shape.members();
+        let threshold = shape.threshold();
         let seed = seed.expose().to_owned();
         Ok(Self { seed, index, members, threshold, certificate, polynomial: None, key: None, joint: None })
     }
 
     /// The place in a joint key that was made with another program. The caller has opened the share.
     pub(super) fn finished(seed: &MemberSeed, index: usize, shape: Shape, certificate: String, joint: JointKey) -> Self {
-        let (members, threshold) = (shape.members(), shape.threshold());
+        let members = shape.members();
+        let threshold = shape.threshold();
         let seed = seed.expose().to_owned();
         Self { seed, index, members, threshold, certificate, polynomial: None, key: None, joint: Some(joint) }
     }

@@ -33,7 +33,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
     /// Checks the strong proof of every trustee who published a share.
     pub(super) fn strong(&mut self, sides: &Sides) {
-        let (people, area) = (&sides.people.facts, &sides.area.facts);
+        let people = &sides.people.facts;
+        let area = &sides.area.facts;
         let stored: BTreeSet<usize> = self.files.keys().filter_map(|name| files::strong_owner(name)).collect();
         let sharers = people.shares.keys().chain(area.shares.keys()).copied();
         for owner in sharers.chain(stored).collect::<BTreeSet<_>>() {
@@ -83,8 +84,11 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         strikes: &[Strike],
     ) -> Option<Decision> {
         let bytes = self.files.get(CERTIFICATE)?;
-        let (opening, rules, package) = (setup.opening.as_ref()?, setup.rules.as_ref()?, setup.package.as_ref()?);
-        let (people, area) = (result(&sides.people)?, result(&sides.area)?);
+        let opening = setup.opening.as_ref()?;
+        let rules = setup.rules.as_ref()?;
+        let package = setup.package.as_ref()?;
+        let people = result(&sides.people)?;
+        let area = result(&sides.area)?;
         let certified = self.digests.iter().filter(|(name, _)| files::is_certified(name));
         let sources = Sources {
             opening,
@@ -120,7 +124,8 @@ pub(super) fn channel_totals(
     sides: &Sides,
     sheet: Option<&Sheet>,
 ) -> Option<ByChannel<ChannelTotals>> {
-    let (history, questions) = (history?, &sides.people.facts.election.as_ref()?.parameters().questions);
+    let history = history?;
+    let questions = &sides.people.facts.election.as_ref()?.parameters().questions;
     let area_of = |credential: &Encoding| Some(sides.area.facts.credentials.find(credential)?.1.weight);
     let electronic = result(&sides.people).zip(result(&sides.area)).map(|(people, area)| {
         let areas = history.counting().filter_map(|ballot| area_of(&ballot.credential)).collect();

@@ -21,7 +21,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     /// Returns what the receipts prove; `None` without the file, or if it has a fault.
     pub(super) fn check_lost_receipts(&mut self, setup: &Setup, history: Option<&History>, sides: &Sides) -> Option<LostVotes> {
         let texts = self.parse(RecordCheck::Log, LOST_RECEIPTS, from_jcs::<Vec<String>>)?;
-        let (key, history) = (setup.opening.as_ref()?.receipt_key().ok()?, history?);
+        let key = setup.opening.as_ref()?.receipt_key().ok()?;
+        let history = history?;
         let (_, phi) = history.opening.as_ref()?;
         self.findings.examine(RecordCheck::Log, texts.len());
         let mut last_notice = 0;

@@ -154,7 +154,8 @@ impl Cast<'_> {
         let begins = |ballot: &LoggedBallot, bytes: &[u8]| {
             // The one way in which a canonical ballot of this election and credential begins.
             election.is_none_or(|election| {
-                let (uuid, phi) = (&election.parameters().uuid, election.phi());
+                let uuid = &election.parameters().uuid;
+                let phi = election.phi();
                 let begin =
                     format!(r#"{{"election_uuid":"{uuid}","election_hash":"{phi}","credential":"{}","#, ballot.credential);
                 bytes.starts_with(begin.as_bytes())
@@ -202,7 +203,8 @@ fn read_chunk<R: Read + Seek>(lines: &mut Lines<'_, R>, cast: &mut Cast<'_>) -> 
     let mut found = Vec::new();
     // More wrong lines would tell nothing new.
     while found.is_empty() && cast.faults.len() < MAX_WRONG {
-        let (mut chunk, mut size) = (Vec::new(), 0_usize);
+        let mut chunk = Vec::new();
+        let mut size = 0_usize;
         let mut ended = false;
         while chunk.len() < CHUNK && size < CHUNK_BYTES {
             match lines.next() {

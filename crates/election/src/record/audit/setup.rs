@@ -38,7 +38,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
     /// Checks the opening against everything it names.
     pub(super) fn opening(&mut self, setup: &Setup, sides: &Sides) {
-        let (people, area) = (&sides.people.facts, &sides.area.facts);
+        let people = &sides.people.facts;
+        let area = &sides.area.facts;
         for (side, audited) in sides.each() {
             self.threshold(side.file(), &audited.facts.trustees);
         }
@@ -125,7 +126,9 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         self.findings.examine(RecordCheck::Roll, roll.voters.len());
         let counting = setup.rules.as_ref().map(|rules| Counting { parking_as_area: rules.rules().parking_as_area.value });
         let mut addresses = HashSet::new();
-        let (mut sum, mut listed, mut homes) = (Some(Weight::ZERO), Some(Weight::ZERO), Some(Weight::ZERO));
+        let mut sum = Some(Weight::ZERO);
+        let mut listed = Some(Weight::ZERO);
+        let mut homes = Some(Weight::ZERO);
         for (at, voter) in roll.voters.iter().enumerate() {
             let counted = voter.units.iter().filter(|unit| unit.counts).map(|unit| unit.area);
             let area = counted.fold(0, u64::saturating_add);

@@ -79,7 +79,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     /// Checks that the log is of this election and names only listed credentials.
     pub(super) fn listed(&mut self, history: Option<&History>, sides: &Sides) {
         let Some(history) = history else { return };
-        let (election, credentials) = (&sides.people.facts.election, &sides.people.facts.credentials);
+        let election = &sides.people.facts.election;
+        let credentials = &sides.people.facts.credentials;
         let phi = history.opening.as_ref().map(|(_, phi)| phi.as_str());
         if election.as_ref().is_some_and(|election| phi.is_some_and(|phi| phi != election.phi())) {
             self.fail(RecordCheck::Log, LOG, RecordFault::OtherOpening);
@@ -111,7 +112,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 return Vec::new();
             }
         };
-        let (size, length) = (checkpoint.size, u64::try_from(history.leaf_hashes.len()).unwrap_or(u64::MAX));
+        let size = checkpoint.size;
+        let length = u64::try_from(history.leaf_hashes.len()).unwrap_or(u64::MAX);
         if let Err(fault) = checkpoint.agrees_with(&history.leaf_hashes) {
             self.fail(RecordCheck::Checkpoint, CHECKPOINT, fault);
         } else if size < length {
@@ -122,12 +124,14 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
     /// Checks that both archives are of the same election.
     pub(super) fn pair(&mut self, sides: &Sides) {
-        let (people, area) = (&sides.people, &sides.area);
+        let people = &sides.people;
+        let area = &sides.area;
         if people.facts.election.is_none() || area.facts.election.is_none() {
             return;
         }
         let points = |entries: &[Credential]| entries.iter().map(|entry| entry.point).collect::<Vec<_>>();
-        let (first, second) = (&people.facts, &area.facts);
+        let first = &people.facts;
+        let second = &area.facts;
         let same = [
             (first.setup.election == second.setup.election, "election"),
             (first.setup.trustees == second.setup.trustees, "trustees"),
@@ -150,7 +154,9 @@ impl<R: Read + Seek + Send> Work<'_, R> {
     pub(super) fn paper(&mut self, setup: &Setup, history: Option<&History>, sides: &Sides) -> Option<Sheet> {
         let key = setup.opening.as_ref()?.keys.paper;
         let sheet = self.parse(RecordCheck::Paper, PAPER, |bytes| Sheet::open(bytes, &key))?;
-        let (history, election, bytes) = (history?, sides.people.facts.election.as_ref()?, self.file(PAPER)?);
+        let history = history?;
+        let election = sides.people.facts.election.as_ref()?;
+        let bytes = self.file(PAPER)?;
         let credentials = &sides.area.facts.credentials;
         // A voter who is not listed, or has a ballot that counts, is reported by another check; the sheet is compared with the
         // rest.

@@ -76,9 +76,15 @@ impl<'a> Bytes<'a> {
 
 impl Common {
     fn read(bytes: &mut Bytes<'_>) -> Option<(Self, u16)> {
-        let (needed, flags, method) = (bytes.u16()?, bytes.u16()?, bytes.u16()?);
-        let (stamp, crc, packed, size) = (bytes.u32()?, bytes.u32()?, bytes.u32()?, bytes.u32()?);
-        let (name_length, extra) = (bytes.u16()?, bytes.u16()?);
+        let needed = bytes.u16()?;
+        let flags = bytes.u16()?;
+        let method = bytes.u16()?;
+        let stamp = bytes.u32()?;
+        let crc = bytes.u32()?;
+        let packed = bytes.u32()?;
+        let size = bytes.u32()?;
+        let name_length = bytes.u16()?;
+        let extra = bytes.u16()?;
         Some((Self { needed, flags, method, stamp, crc, packed, size, name: Vec::new(), extra }, name_length))
     }
 
@@ -124,10 +130,12 @@ impl Central {
         // By which program: no content.
         bytes.u16()?;
         let (mut common, name_length) = Common::read(bytes)?;
-        let (comment, disk) = (bytes.u16()?, bytes.u16()?);
+        let comment = bytes.u16()?;
+        let disk = bytes.u16()?;
         // Internal attributes: whether the file seems to be a text.
         bytes.u16()?;
-        let (attributes, offset) = (bytes.u32()?, bytes.u32()?);
+        let attributes = bytes.u32()?;
+        let offset = bytes.u32()?;
         common.name = bytes.take(usize::from(name_length))?.to_vec();
         bytes.take(usize::from(common.extra))?;
         bytes.take(usize::from(comment))?;

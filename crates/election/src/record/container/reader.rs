@@ -98,7 +98,8 @@ impl<R: Read + Seek> Container<R> {
     fn check_entries(&mut self, mut centrals: Vec<Central>, directory: u64, limit: Limit) -> io::Result<()> {
         // Sorted by position to find gaps. Of two entries with one name the first is read.
         centrals.sort_by_key(|central| central.offset);
-        let (mut position, mut total) = (0_u64, 0_u64);
+        let mut position = 0_u64;
+        let mut total = 0_u64;
         let mut seen: HashSet<String> = HashSet::new();
         for central in centrals {
             let name = String::from_utf8_lossy(&central.common.name).into_owned();
@@ -108,7 +109,8 @@ impl<R: Read + Seek> Container<R> {
             if !seen.insert(name.to_lowercase()) {
                 found.push(EntryFault::Twice);
             }
-            let (packed, size) = (u64::from(central.common.packed), u64::from(central.common.size));
+            let packed = u64::from(central.common.packed);
+            let size = u64::from(central.common.size);
             total = total.saturating_add(size);
             match allowed {
                 Err(fault) => found.push(fault),

@@ -17,7 +17,8 @@ use crate::{CommunityAccess, Context, Refusal, Result, Right};
 /// The seats whose recall binds an account: the one that it is linked to. A chair or member who has linked none is taken for their
 /// present and former namesakes on seats without an account, because many never make the link.
 pub(crate) fn list_own_seats<'t>(ctx: &mut Context<'_>, stored_term: &'t StoredTerm, account: &str) -> Result<Vec<&'t Member>> {
-    let (term, linked) = (&stored_term.term, stored_term.term.find_seat(account));
+    let term = &stored_term.term;
+    let linked = stored_term.term.find_seat(account);
     if linked.is_some() || term.is_caretaker(account) || roles::list_roles(ctx, &stored_term.community, account)?.is_empty() {
         return Ok(linked.into_iter().collect());
     }
@@ -89,7 +90,8 @@ pub(crate) fn check_may_change_staff(ctx: &mut Context<'_>, access: &CommunityAc
 /// committee is public, because the members who stand in it have to give up their roles.
 pub(crate) fn check_may_displace(ctx: &mut Context<'_>, access: &CommunityAccess, account: &str) -> Result<()> {
     let Some(stored_term) = find_current(ctx, access.community())? else { return Ok(()) };
-    let (term, caller) = (&stored_term.term, access.caller().account.as_str());
+    let term = &stored_term.term;
+    let caller = access.caller().account.as_str();
     if account == caller || !term.is_caretaker(caller) || term.find_seat(account).is_none() {
         return Ok(());
     }

@@ -328,7 +328,8 @@ pub(crate) fn is_successor(term: &Term, today: Date, chair: &str) -> bool {
 
 /// Performs the hand-over (交接): removes the roles of the previous committee or preparatory group.
 pub fn hand_over(ctx: &mut Context<'_>, access: &CommunityAccess, stored_term: &mut StoredTerm) -> Result<()> {
-    let (community, actor) = (access.community(), Some(access.caller().account.as_str()));
+    let community = access.community();
+    let actor = Some(access.caller().account.as_str());
     let leaving_staff = list_leaving_staff(ctx, stored_term)?.ok_or(Refusal::NoSuccessor)?;
     let givers: Vec<String> = leaving_staff.into_iter().map(|row| row.membership.account_id).collect();
     for account in &givers {

@@ -98,7 +98,8 @@ pub fn list_running_polls(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Re
             None if recalled.is_empty() => continue,
             None => PollPurpose::Recall,
         };
-        let (is_public, mut bound) = (row.public_since.is_some(), recalled.clone());
+        let is_public = row.public_since.is_some();
+        let mut bound = recalled.clone();
         if !is_public && !bound.is_empty() {
             let (_, created_on) = load_law_and_day(ctx, &stored_term.community, row.created_at)?;
             let (_, today) = load_law_and_today(ctx, &stored_term.community)?;

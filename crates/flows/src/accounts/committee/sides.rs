@@ -29,7 +29,8 @@ pub(super) fn list_accounts(ctx: &mut Context<'_>, community: &str, role: Role) 
 }
 
 pub(crate) fn find_footing(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Footing> {
-    let (term, (law, today)) = (&stored_term.term, load_law_and_today(ctx, &stored_term.community)?);
+    let term = &stored_term.term;
+    let (law, today) = load_law_and_today(ctx, &stored_term.community)?;
     let mut chairs = list_accounts(ctx, &stored_term.community, Role::Chair)?;
     if term.has_ended(today) || term.has_too_few(law) || chairs.is_empty() {
         return Ok(Footing::Lapsed);
@@ -83,7 +84,8 @@ pub(crate) fn is_second_party(
 
 /// Whether an account is a caretaker's, or was invited from outside the committee after its term had ended.
 fn is_brought_in(ctx: &mut Context<'_>, stored_term: &StoredTerm, account: &str) -> Result<bool> {
-    let (term, community) = (&stored_term.term, stored_term.community.as_str());
+    let term = &stored_term.term;
+    let community = stored_term.community.as_str();
     if term.find_seat(account).is_some() {
         return Ok(false);
     }

@@ -81,7 +81,8 @@ fn load_entered(conn: &mut Connection, file: Option<&HolidayTable>) -> Result<Op
     if rows.is_empty() {
         return Ok(None);
     }
-    let (base, mut years) = (read_calendar(&add_holiday_file(file, "national")?)?, Vec::new());
+    let base = read_calendar(&add_holiday_file(file, "national")?)?;
+    let mut years = Vec::new();
     for (year, days) in rows {
         let year = i16::try_from(year)?;
         if !base.years.contains(&year) {
@@ -95,7 +96,8 @@ fn load_entered(conn: &mut Connection, file: Option<&HolidayTable>) -> Result<Op
 pub(super) fn load_entered_table(conn: &mut Connection, file: Option<&HolidayTable>) -> Result<Option<HolidayTable>> {
     let Some((entered, base)) = load_entered(conn, file)?.filter(|(entered, _)| !entered.is_empty()) else { return Ok(None) };
     let years: Vec<i16> = entered.iter().map(|(year, _)| *year).collect();
-    let (mut holidays, mut working_weekends) = (Vec::new(), Vec::new());
+    let mut holidays = Vec::new();
+    let mut working_weekends = Vec::new();
     let parse = |text: &str| text.parse::<Date>().ok().ok_or(Fault::Impossible("a holiday on a day that is none"));
     for (_, days) in entered {
         for DaysOff { name, from, to } in days.holidays {
@@ -176,7 +178,8 @@ fn check_holiday(year: i16, index: usize, input: &DaysOff) -> Result<Holiday> {
             [format!("请写节日的名称，最多 {MAX_NAME_LEN} 个字"), format!("Name it in at most {MAX_NAME_LEN} characters")];
         return Err(Error::field(pointer("name"), "unknown", messages));
     };
-    let (from, to) = (parse_day(year, &input.from, pointer("from"))?, parse_day(year, &input.to, pointer("to"))?);
+    let from = parse_day(year, &input.from, pointer("from"))?;
+    let to = parse_day(year, &input.to, pointer("to"))?;
     if to.year() != year || !from.until(to).is_ok_and(|span| (0..MAX_HOLIDAY_DAYS).contains(&span.get_days())) {
         let messages = [
             format!("{name}的最后一天要在 {year} 年，不能早于第一天，假期最多 {MAX_HOLIDAY_DAYS} 天"),

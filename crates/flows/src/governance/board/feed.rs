@@ -121,7 +121,8 @@ fn list_notices(ctx: &mut Context<'_>, community: &str) -> Result<Vec<FeedItem>>
     let mut frozen_notices = notice::list_frozen(ctx.conn, community)?;
     // A correction is frozen after the notice that it corrects, so one pass follows a chain of them.
     frozen_notices.sort_by(|one, other| (one.frozen_at, &one.id).cmp(&(other.frozen_at, &other.id)));
-    let (mut result_digests, mut items) = (HashSet::new(), Vec::new());
+    let mut result_digests = HashSet::new();
+    let mut items = Vec::new();
     for notice in frozen_notices {
         let is_result =
             notice.kind == Kind::Result || notice.corrects.as_ref().is_some_and(|digest| result_digests.contains(digest));

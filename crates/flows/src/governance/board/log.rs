@@ -35,7 +35,8 @@ impl BoardLog {
 /// It follows from the `lookup` secret, which never changes. A stored key would be lost with the restore of an older backup, and
 /// the fingerprint on the stairs' posters would then be wrong. Its name has no host, so that the service can move.
 pub fn derive_signer(vault: &Vault, community: &str) -> Result<NoteSigner> {
-    let (digest, mut seed) = (Zeroizing::new(vault.keyed_digest("estate-key", &[community])), Zeroizing::new([0; 32]));
+    let digest = Zeroizing::new(vault.keyed_digest("estate-key", &[community]));
+    let mut seed = Zeroizing::new([0; 32]);
     hex::decode_to_slice(digest.as_bytes(), seed.as_mut_slice()).ok().ok_or(Fault::Impossible("a seed of another length"))?;
     let key = SigningKey::from_seed(&seed).or_fault("a seed that gives no key")?;
     Ok(NoteSigner::new(&format!("yepiao/{community}"), KeyKind::Note, key).or_fault("an estate without a name")?)

@@ -77,7 +77,8 @@ pub(crate) fn find_correction(ctx: &mut Context<'_>, id: &str) -> Result<Option<
 /// Returns an entry. The caller must already have checked that the user may see the community.
 pub fn load_entry(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<PostedEntry> {
     let row = board::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
-    let (mut content, remark) = (find_content(ctx, id)?, Enterer::remark(row.relayed_by));
+    let mut content = find_content(ctx, id)?;
+    let remark = Enterer::remark(row.relayed_by);
     // Older entries were hashed without the mark.
     if let Some(content) = content.as_mut().filter(|content| !content.signature.ends_with(&remark)) {
         content.signature.push_str(&remark);
@@ -145,7 +146,8 @@ pub fn find_first_figures(ctx: &mut Context<'_>, entry: &PostedEntry) -> Result<
     if entry.row.corrects.is_none() || !matches!(entry.row.kind, EntryKind::Accounts | EntryKind::Fund) {
         return Ok(None);
     }
-    let (mut earlier_id, mut first) = (entry.row.corrects.clone(), None);
+    let mut earlier_id = entry.row.corrects.clone();
+    let mut first = None;
     // The rows are newest first, so one pass follows the chain of corrections.
     for (row, text) in board::list_with_contents(ctx.conn, &entry.row.community_id, entry.row.kind)? {
         if earlier_id.as_ref() == Some(&row.id) {

@@ -58,7 +58,9 @@ fn list_decisions(facts: &Facts) -> Vec<Decision<'_>> {
                 AgendaItem::Committee(_) => continue,
             };
             let cost_item = costs.iter().any(|cost| cost.item == position && cost.offer == offer).then_some(position);
-            let (subject, is_offer, at) = (item.subject(), offer.is_some(), result.counted_at);
+            let subject = item.subject();
+            let is_offer = offer.is_some();
+            let at = result.counted_at;
             decisions.push(Decision { source: &poll.id, subject, about, is_offer, cost_item, at });
         }
     }
@@ -98,7 +100,8 @@ pub(super) fn list_decision_duties(day: &EstateDay<'_>, facts: &Facts, ticks: &T
 fn list_company_duties(day: &EstateDay<'_>, facts: &Facts, decisions: &[Decision<'_>], ticks: &Ticks) -> Result<Vec<OpenDuty>> {
     let find_last =
         |is_meant: fn(CompanyDecision) -> bool| decisions.iter().rfind(|decision| decision.of_company().is_some_and(is_meant));
-    let (named, unnamed) = (find_last(CompanyDecision::names_company), find_last(CompanyDecision::leaves_choice));
+    let named = find_last(CompanyDecision::names_company);
+    let unnamed = find_last(CompanyDecision::leaves_choice);
     let mut open_duties = Vec::new();
     if let Some(dismissal) = find_last(|meaning| meaning == CompanyDecision::Dismissal) {
         open_duties.extend(dismissal.to_duty(day, Duty::NotifyCompany)?);

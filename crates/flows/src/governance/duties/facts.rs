@@ -138,8 +138,10 @@ pub(super) fn load_polls(ctx: &mut Context<'_>, rows: Vec<PollItemsRow>) -> Resu
     let filings = filing::load_histories(ctx, &unfiled.map(|row| row.id.as_str()).collect::<Vec<_>>())?;
     let mut polls = Vec::new();
     for PollItemsRow { community_id, id, state, public_since, items } in rows {
-        let (result, has_member_list) = (results.remove(&id), with_member_list.contains(&id));
-        let (items, is_public) = (column::from_json("polls.items", &items)?, public_since.is_some());
+        let result = results.remove(&id);
+        let has_member_list = with_member_list.contains(&id);
+        let items = column::from_json("polls.items", &items)?;
+        let is_public = public_since.is_some();
         let hand_in = result.as_ref().zip(filings.get(&id)).and_then(|(result, history)| history.find_hand_in(result.counted_at));
         let is_handed_in = hand_in.is_some();
         polls.push((community_id, PollFacts { id, phase: state, is_public, items, result, has_member_list, is_handed_in }));

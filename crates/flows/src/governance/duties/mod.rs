@@ -168,7 +168,8 @@ pub(crate) fn list_duties_of(
     estate: &Community,
     poll_duties: Vec<OpenDuty>,
 ) -> Result<Vec<OpenDuty>> {
-    let (day, ticks) = (EstateDay::new(estate, ctx.now)?, duty_tick::list(ctx.conn, &estate.id, party)?);
+    let day = EstateDay::new(estate, ctx.now)?;
+    let ticks = duty_tick::list(ctx.conn, &estate.id, party)?;
     let stored_term = committee::find_current(ctx, &estate.id)?;
     let facts = load_estate_facts(ctx, estate, stored_term.as_ref())?;
     let mut open_duties = derive_duties(&day, &facts, stored_term.as_ref(), poll_duties, &ticks)?;
@@ -265,7 +266,8 @@ pub fn tick_duty(ctx: &mut Context<'_>, access: &CommunityAccess, duty: &str, su
     if !matching_duty.can_be_ticked() {
         return Err(Refusal::DutyTakesNoTick.into());
     }
-    let (ticked_by, ticked_at) = (access.caller().account.clone(), ctx.now);
+    let ticked_by = access.caller().account.clone();
+    let ticked_at = ctx.now;
     let tick =
         DutyTick { community_id: estate.id, party, duty: duty.to_owned(), subject: subject.to_owned(), ticked_by, ticked_at };
     duty_tick::add(ctx.conn, &tick)?;
@@ -274,7 +276,8 @@ pub fn tick_duty(ctx: &mut Context<'_>, access: &CommunityAccess, duty: &str, su
 
 /// Reopens a duty that was marked as done by mistake.
 pub fn untick_duty(ctx: &mut Context<'_>, access: &CommunityAccess, duty: &str, subject: &str) -> Result<()> {
-    let (party, duty) = (find_duty_holder(access).ok_or(Refusal::Forbidden)?, Duty::parse(duty).ok_or(Error::NotFound)?);
+    let party = find_duty_holder(access).ok_or(Refusal::Forbidden)?;
+    let duty = Duty::parse(duty).ok_or(Error::NotFound)?;
     if !duty_tick::remove(ctx.conn, access.community(), party, duty.as_str(), subject)? {
         return Err(Error::NotFound);
     }

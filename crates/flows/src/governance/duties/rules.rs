@@ -19,7 +19,8 @@ struct AdoptedText {
 
 /// The texts of the matters that were carried in polls on the rules, oldest first.
 fn list_adopted_texts(ctx: &mut Context<'_>, community: &str) -> Result<Vec<AdoptedText>> {
-    let (rows, mut texts) = (duty::list_polls_on_rules(ctx.conn, community)?, Vec::new());
+    let rows = duty::list_polls_on_rules(ctx.conn, community)?;
+    let mut texts = Vec::new();
     for (_, poll) in facts::load_polls(ctx, rows)? {
         let Some(result) = &poll.result else { continue };
         for (_, item, _) in poll.list_carried() {
@@ -44,7 +45,8 @@ pub fn find_unposted_rules(ctx: &mut Context<'_>, community: &str) -> Result<Opt
     let posted_at = duty::list_rules_postings(ctx.conn, &[community])?.pop().and_then(|(_, at)| at);
     let mut adopted = list_adopted_texts(ctx, community)?;
     adopted.retain(|own| posted_at < Some(own.counted_at) && !own.text.trim().is_empty());
-    let (mut titles, mut texts) = (Vec::new(), Vec::new());
+    let mut titles = Vec::new();
+    let mut texts = Vec::new();
     for (subject, title) in TITLES {
         for own in adopted.iter().filter(|own| own.subject == subject) {
             let body = own.text.strip_prefix(&format!("{title}（草案）"));

@@ -23,7 +23,9 @@ pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> 
     let is_counted = matches!(poll.phase(), Phase::Counted | Phase::Published | Phase::Final);
     let filing = poll.timetable().into_iter().find(|dates| dates.period == LegalPeriod::Filing);
     let Some(filing) = filing.filter(|_| is_counted) else { return Ok(Vec::new()) };
-    let (rules, id, title) = (poll.rules.rules(), poll.row.id.as_str(), Some(poll.title_with_extent()));
+    let rules = poll.rules.rules();
+    let id = poll.row.id.as_str();
+    let title = Some(poll.title_with_extent());
     let counted_on = polls::local_day(poll, filing.began)?;
     let by_rule = |duty: Duty, rule: &Ruled<Period>, is_statutory: bool| {
         // In a year without holidays this is the earliest day on which the period can end.

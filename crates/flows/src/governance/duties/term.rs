@@ -56,7 +56,8 @@ pub(super) fn list_term_duties(day: &EstateDay<'_>, facts: &Facts, stored_term: 
 
 pub(super) fn list_meeting_duties(day: &EstateDay<'_>, facts: &Facts, stored_term: &StoredTerm) -> Result<Vec<OpenDuty>> {
     let EstateDay { law, today, .. } = *day;
-    let (mut open_duties, mut latest_day) = (Vec::new(), stored_term.term.starts_on);
+    let mut open_duties = Vec::new();
+    let mut latest_day = stored_term.term.starts_on;
     for row in &facts.meetings {
         let meets_on = meetings::parse_stored_day(&row.day)?;
         let is_open = |duty: &Duty| match (duty, row.state) {

@@ -41,7 +41,8 @@ pub fn list_communities(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<Co
 /// Removes the details that the reporter did not agree to share, and hides them in the text, however they are written. Every phone
 /// number in the text is hidden too, because it may be a neighbour's.
 pub(super) fn redact_statement(original: &Statement, shares: &[ReporterDetail]) -> Statement {
-    let (mut shared, mut withheld) = (original.person.clone(), Objector::default());
+    let mut shared = original.person.clone();
+    let mut withheld = Objector::default();
     for (detail, from, to) in [
         (ReporterDetail::Contact, &mut shared.contact, &mut withheld.contact),
         (ReporterDetail::Room, &mut shared.room, &mut withheld.room),

@@ -99,7 +99,8 @@ pub fn load_details_and_log_access(ctx: &mut Context<'_>, access: &IssueAccess, 
     let row = find_issue(ctx, access, number)?;
     check_company_access(access, &row)?;
     log_action(ctx, access, Action::LookedAtIssue, &row, &[])?;
-    let (original, shares) = (decrypt_statement(ctx, &row)?, HandlingRecord::parse(&row)?.shares);
+    let original = decrypt_statement(ctx, &row)?;
+    let shares = HandlingRecord::parse(&row)?.shares;
     let statement = if access.is_company() { company::redact_statement(&original, &shares) } else { original };
     let photos = files::list(ctx, Owner(Kind::Issue, &row.id))?;
     Ok(IssueDetails { statement, shares, photos, disclosure_due: find_disclosure_deadline(ctx, &row)? })
@@ -159,7 +160,8 @@ pub fn assign_issue(
     if row.version != version {
         return Err(Refusal::Stale.into());
     }
-    let (summary, party) = (fields::line("summary", &input.summary, MAX_SUMMARY_LEN), parse_party(&row, &input.party));
+    let summary = fields::line("summary", &input.summary, MAX_SUMMARY_LEN);
+    let party = parse_party(&row, &input.party);
     let due = parse_deadline(&row, input.due.as_deref(), load_today(ctx, access.community())?);
     fields::accept_all!(summary, party, due);
     statement::check_summary(&decrypt_statement(ctx, &row)?.person.to_person(), "summary", &summary)?;
@@ -210,7 +212,8 @@ pub fn add_reply(ctx: &mut Context<'_>, access: &IssueAccess, mut row: Issue, in
         Party::PropertyCompany => Body::PropertyCompany,
     };
     let relayed_by = if access.is_company() { None } else { relay::find(ctx, access.community(), access.account(), body)? };
-    let (is_relayed, text) = (relayed_by.is_some(), Some(text));
+    let is_relayed = relayed_by.is_some();
+    let text = Some(text);
     handling_record.replies.push(PublishedReply { at: ctx.now, party, is_relayed, relayed_by, text, closes: input.closes });
     row.handling = handling_record.to_json()?;
     row.state = if input.closes || handling_record.withdrawn_at.is_some() { IssueState::Closed } else { IssueState::Open };

@@ -141,7 +141,8 @@ pub fn count_issues(ctx: &mut Context<'_>, community: &str, list: Option<&str>) 
 
 fn count_in_scope(ctx: &mut Context<'_>, community: &str, scope: IssueScope<'_>) -> Result<IssueCount> {
     let mut count_state = |state| issue::load_backlog(ctx.conn, community, scope, state).map(|(count, _)| count);
-    let (new_count, in_progress) = (count_state(IssueState::New)?, count_state(IssueState::Open)?);
+    let new_count = count_state(IssueState::New)?;
+    let in_progress = count_state(IssueState::Open)?;
     let closed = count_state(IssueState::Closed)?;
     let withdrawn = match scope {
         IssueScope::List(list) if closed > 0 => issue::count_withdrawn(ctx.conn, community, list)?,
@@ -217,7 +218,8 @@ pub fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssueProgress>
     let awaits_answer = row.state == IssueState::New || (row.state == IssueState::Open && row.list_id.is_none());
     let today = awaits_answer.then(|| load_today(ctx, &row.community_id)).transpose()?.map(|day| day.to_string());
     let is_past = |due: &String| today.as_ref().is_some_and(|today| due < today);
-    let (is_overdue, is_past_first_due) = (is_past(&row.due), first_due.as_ref().is_some_and(is_past));
+    let is_overdue = is_past(&row.due);
+    let is_past_first_due = first_due.as_ref().is_some_and(is_past);
     let mut links_with_targets = Vec::new();
     for link in links {
         // Skip links to drafts that were deleted.

@@ -46,7 +46,8 @@ pub fn submit_issue(
     if let Some(list) = &input.list {
         links::check_list_is_public(ctx, community_id, list)?;
     }
-    let (masked_name, secret) = (statement.masked_name(), token::generate(ctx.rng));
+    let masked_name = statement.masked_name();
+    let secret = token::generate(ctx.rng);
     let secret_digest = token::sha256_hex(&secret);
     for earlier_issue in issue::list_newest_waiting(ctx.conn, community_id, &masked_name, DUPLICATE_CHECK_LIMIT)? {
         if earlier_issue.list_id == input.list
@@ -105,7 +106,8 @@ pub fn authorize_photo_upload(ctx: &mut Context<'_>, community: &str, number: i6
 pub fn add_photo(ctx: &mut Context<'_>, community: &str, number: i64, secret: &str, photo: &SanitisedFile) -> Result<()> {
     community::lock(ctx.conn, community)?;
     let row = authorize_photo_upload(ctx, community, number, secret)?;
-    let (owner, digest) = (Owner(Kind::Issue, &row.id), photo.digest());
+    let owner = Owner(Kind::Issue, &row.id);
+    let digest = photo.digest();
     if files::list(ctx, owner)?.iter().any(|file| file.digest == digest) {
         return Ok(());
     }

@@ -114,7 +114,8 @@ pub fn answer_comment(
 ) -> Result<Comment> {
     list.check_not_erased(ctx)?;
     let mut comment = Comment::from_row(named_list::find_comment(ctx.conn, &list.row.id, number)?.ok_or(Error::NotFound)?)?;
-    let (mut author, mut author_keys) = (Person::default(), Vec::new());
+    let mut author = Person::default();
+    let mut author_keys = Vec::new();
     if let Some(row) = named_list::find_line(ctx.conn, &list.row.id, &comment.row.id)? {
         let content = lines::decrypt_content(ctx, &row)?;
         author_keys = content.signers().0.to_vec();
@@ -132,7 +133,8 @@ pub fn answer_comment(
     let validate = |field, text: &str, is_needed: bool| -> Result<Option<String>, Refusal> {
         (is_needed || !fields::is_blank(text)).then(|| fields::text(field, text, MAX_ANSWER_LEN)).transpose()
     };
-    let (reason, summary) = (validate("reason", &input.reason, !input.is_adopted), validate("summary", &input.summary, false));
+    let reason = validate("reason", &input.reason, !input.is_adopted);
+    let summary = validate("summary", &input.summary, false);
     fields::accept_all!(reason, summary);
     let answer = CommentAnswer {
         is_adopted: input.is_adopted,

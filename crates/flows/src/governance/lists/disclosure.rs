@@ -37,7 +37,8 @@ pub(super) struct Tally {
 impl Tally {
     pub(super) fn load(ctx: &mut Context<'_>, list: &NamedList) -> Result<Self> {
         let electorate = Electorate::for_list(ctx, list)?;
-        let (published, opened) = (electorate.load_published(ctx, list)?, lines::open_lines(ctx, list)?);
+        let published = electorate.load_published(ctx, list)?;
+        let opened = lines::open_lines(ctx, list)?;
         let as_published = published.map(|published| Count::new(list, published, opened.clone())).transpose()?;
         Ok(Self { at_end: Count::new(list, electorate, opened)?, as_published })
     }
@@ -81,7 +82,8 @@ impl Tally {
 }
 
 fn find_earlier_changes(ctx: &mut Context<'_>, list: &NamedList, published: &Electorate) -> Result<EarlierChanges> {
-    let (community, published_at) = (&list.row.community_id, list.row.published_at.unwrap_or(ctx.now));
+    let community = &list.row.community_id;
+    let published_at = list.row.published_at.unwrap_or(ctx.now);
     let since = add_days(published_at, DAYS_BEFORE_PUBLICATION.saturating_neg());
     let changed_holders = phone_changes::list_changed_during(ctx, community, &(since..published_at))?;
     let has_new_number = |voter: &&ListVoter| voter.holders.iter().any(|holder| changed_holders.contains(holder));
@@ -117,6 +119,7 @@ fn compare_electorates(
         Ok(version.map_or(0, |version| version.number))
     };
     let roll_versions = find_number(at_end)?.abs_diff(find_number(published)?);
-    let ((removed, renamed), (added, _)) = (published.find_missing_in(at_end)?, at_end.find_missing_in(published)?);
+    let (removed, renamed) = published.find_missing_in(at_end)?;
+    let (added, _) = at_end.find_missing_in(published)?;
     Ok(ElectorateChanges { published: published.total, removed, added, renamed, numbers_changed, roll_versions })
 }

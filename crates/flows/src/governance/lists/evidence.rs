@@ -54,7 +54,9 @@ fn pack(ctx: &mut Context<'_>, list: &NamedList, end: StoredEnd, full: Option<Fu
 
 /// The public form of a list that everybody may see. It decrypts nothing, and computes no tree of lines.
 pub fn load_public_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<u8>> {
-    let (id, version, now) = (&list.row.id, list.row.version, ctx.now);
+    let id = &list.row.id;
+    let version = list.row.version;
+    let now = ctx.now;
     if let Some(file) = ctx.cache.get::<PackedFile>(id)
         && file.version == version
         && (0..MINUTE_MS).contains(&now.saturating_sub(file.packed_at))
@@ -79,7 +81,8 @@ pub fn find_result_file(ctx: &mut Context<'_>, community: &str, id: &str) -> Res
 pub(crate) fn pack_full_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<u8>> {
     list.check_not_erased(ctx)?;
     let end = load_end(ctx, list)?;
-    let (opened, evidence_by_line) = (lines::open_lines(ctx, list)?, lines::load_evidence(ctx, list)?);
+    let opened = lines::open_lines(ctx, list)?;
+    let evidence_by_line = lines::load_evidence(ctx, list)?;
     let lines = leaves::build_leaves(ctx, list, opened.iter().map(|(row, content)| (row, content)), &evidence_by_line)?;
     let final_table = list.figures.digest.map(|_| table::load_table(ctx, list)).transpose()?;
     let (voters, table) = final_table.map_or((None, None), |final_table| (final_table.voters, Some(final_table.csv)));

@@ -23,7 +23,8 @@ pub(crate) fn count_lapsing_lines(ctx: &mut Context<'_>, community: &str, roll: 
         let before = Electorate::from_roll(ctx, &version.id, &present.roll, &|holder| present.holder_key(holder), extent)?;
         let after = Electorate::from_roll(ctx, &version.id, roll, &|holder| holder_keys.get(holder).map(String::as_str), extent)?;
         let opened = lines::open_lines(ctx, list)?;
-        let (before, after) = (list_counting_lines(list, &before, opened.clone()), list_counting_lines(list, &after, opened));
+        let before = list_counting_lines(list, &before, opened.clone());
+        let after = list_counting_lines(list, &after, opened);
         lapsing = lapsing.saturating_add(before.difference(&after).count());
     }
     Ok(u64::try_from(lapsing)?)

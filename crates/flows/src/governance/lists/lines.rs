@@ -236,7 +236,9 @@ pub(crate) fn append_line(
     }
     let content = ctx.vault.seal_json(ctx.rng, StorageLocation(LINE_COLUMN, &id), &content)?;
     let evidence = ctx.vault.seal_json(ctx.rng, StorageLocation(EVIDENCE_COLUMN, &id), &evidence)?;
-    let (list_id, voter, recorded_at) = (list_id.clone(), voter.key.clone(), ctx.now);
+    let list_id = list_id.clone();
+    let voter = voter.key.clone();
+    let recorded_at = ctx.now;
     let row = LineRow { id, list_id, number, voter, content, entered_by, signed_at, recorded_at };
     named_list::add_line(ctx.conn, &row, &evidence)?;
     Ok(AppendOutcome { id: row.id, is_new: true })
@@ -256,7 +258,8 @@ fn check_line_limit(ctx: &mut Context<'_>, list: &str, voter: &str, is_entered: 
 }
 
 fn validate_response(list: &NamedList, Response { mut answers, comment, is_withdrawal }: Response) -> Result<Response> {
-    let (purpose, questions) = (list.row.purpose, &list.content.questions);
+    let purpose = list.row.purpose;
+    let questions = &list.content.questions;
     if is_withdrawal {
         if purpose == Purpose::Comments {
             let messages = ["提过的意见不能撤回，可以再补充一条", "A comment cannot be withdrawn; add another one"];
@@ -375,7 +378,8 @@ pub(super) fn rank_lines(list: &NamedList, electorate: &Electorate, opened: Vec<
     for (row, content) in opened {
         let (holders, names) = content.signers();
         let mut voters = electorate.find_signers(&row.voter, &content.units, holders, names);
-        let (voter, is_late) = (voters.pop_last(), list.row.closes_at.is_some_and(|at| at <= row.recorded_at));
+        let voter = voters.pop_last();
+        let is_late = list.row.closes_at.is_some_and(|at| at <= row.recorded_at);
         let line = RankedLine { row, content, voter, status: Status::Replaced, marks: Vec::new(), is_mistyped: false, is_late };
         lines.extend(voters.into_iter().map(|other| RankedLine { voter: Some(other), ..line.clone() }));
         lines.push(line);
@@ -385,7 +389,8 @@ pub(super) fn rank_lines(list: &NamedList, electorate: &Electorate, opened: Vec<
         line.is_mistyped = mistyped_numbers.contains(&line.row.number);
     }
     let plain_lines: Vec<Line<'_>> = lines.iter().map(RankedLine::to_line).collect();
-    let (statuses, marks) = (list::rank(&plain_lines), list::mark(&plain_lines));
+    let statuses = list::rank(&plain_lines);
+    let marks = list::mark(&plain_lines);
     for ((line, status), mut marks) in lines.iter_mut().zip(statuses).zip(marks) {
         // A comment replaces nothing.
         if list.row.purpose == Purpose::Comments {

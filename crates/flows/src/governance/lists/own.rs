@@ -106,14 +106,16 @@ fn identify_sender(
         || owner.phone_lender.as_deref().map_or(Ok(false), |lender| has_new_number(ctx, list, lender))?
         || !(is_same_roll || held_at_publication(ctx, list, voter, owner, &number)?);
     let phone = ctx.vault.keyed_digest("list_phone", &[list.row.id.as_str(), number.as_str()]);
-    let (holder, name) = (owner.holder.clone(), owner.name.as_str().to_owned());
+    let holder = owner.holder.clone();
+    let name = owner.name.as_str().to_owned();
     Ok(Sender { holder, name, phone, is_number_changed, is_remembered: owner.is_remembered })
 }
 
 /// A number that the right holder had shortly before the publication is not new. Otherwise the staff could put in their own number
 /// just before publishing, and the owner's would count as the changed one.
 fn has_new_number(ctx: &mut Context<'_>, list: &NamedList, holder: &str) -> Result<bool> {
-    let (community, published_at) = (&list.row.community_id, list.row.published_at.unwrap_or(ctx.now));
+    let community = &list.row.community_id;
+    let published_at = list.row.published_at.unwrap_or(ctx.now);
     let earlier = add_days(published_at, DAYS_BEFORE_PUBLICATION.saturating_neg());
     Ok(phone_changes::differs_from_number_at(ctx, community, holder, published_at)?
         && phone_changes::differs_from_number_at(ctx, community, holder, earlier)?)
@@ -122,7 +124,8 @@ fn has_new_number(ctx: &mut Context<'_>, list: &NamedList, holder: &str) -> Resu
 /// Whether the owner had all of the voter's flats when the list was published. A parking space or a storage room that came
 /// later does not matter.
 fn held_at_publication(ctx: &mut Context<'_>, list: &NamedList, voter: &ListVoter, owner: &Owner, number: &str) -> Result<bool> {
-    let (community, version) = (&list.row.community_id, list.published_roll_id().ok_or(Refusal::NoRoll)?);
+    let community = &list.row.community_id;
+    let version = list.published_roll_id().ok_or(Refusal::NoRoll)?;
     let mut has_held_any = false;
     for address in &voter.units {
         let Some(unit) = rolls::find_unit(ctx, community, version, address)? else { return Ok(false) };

@@ -56,7 +56,8 @@ pub fn issue_receipts(
     let parts: Vec<_> = lines.iter().map(|line| (&line.row, &line.content)).collect();
     let mut receipts = Vec::new();
     for leaf in load_leaves(ctx, list, &parts)? {
-        let (number, hash) = (leaf.number, leaves::hash_line(&leaf)?);
+        let number = leaf.number;
+        let hash = leaves::hash_line(&leaf)?;
         let receipt = LineReceipt { list: list.row.id.clone(), opening, number, hash, recorded_at: leaf.recorded_at };
         let note = receipt.sign(&signer).or_fault("a receipt that cannot be signed")?.to_string();
         let line = may_read(number).then(|| column::to_jcs("list_lines.content", &leaf)).transpose()?;
@@ -77,7 +78,8 @@ pub fn find_place(ctx: &mut Context<'_>, community: &str, encoded_note: &str) ->
     list.row.published_at.ok_or(Error::NotFound)?;
     let restores = signed_end::list_restores(ctx, &list)?;
     if let Some(StoredEnd { opening, hashes, .. }) = signed_end::find_end(ctx, &list.row.id)? {
-        let (opening, line) = (leaves::hash_opening(&opening)?, hashes.get(&receipt.number).copied());
+        let opening = leaves::hash_opening(&opening)?;
+        let line = hashes.get(&receipt.number).copied();
         return Ok(ReceiptPlace { list, opening, line, restores });
     }
     list.check_not_erased(ctx)?;

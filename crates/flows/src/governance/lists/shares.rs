@@ -100,7 +100,8 @@ pub(super) fn find_share_of(ctx: &mut Context<'_>, list: &NamedList, units: &[Un
         return Ok(None);
     }
     let Some(summary) = find_summary(ctx, list)? else { return Ok(None) };
-    let (cache, name) = (ctx.cache, format!("{} {} {}", list.row.id, summary.saved_at, summary.amount));
+    let cache = ctx.cache;
+    let name = format!("{} {} {}", list.row.id, summary.saved_at, summary.amount);
     let amounts = cache.get_or_load(&name, || -> Result<AmountsByUnit> {
         let payers = load_payers(ctx, list)?;
         let amounts = split(summary.amount, &payers);
@@ -157,7 +158,8 @@ pub fn load_flats_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess
 /// The shares for the final table, ordered by address. Empty if only an estimate is saved.
 pub fn list_agreed_shares(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<AgreedShare>> {
     let Some(summary) = find_summary(ctx, list)?.filter(|summary| summary.is_agreed) else { return Ok(Vec::new()) };
-    let (electorate, payers) = (Electorate::for_list(ctx, list)?, load_payers(ctx, list)?);
+    let electorate = Electorate::for_list(ctx, list)?;
+    let payers = load_payers(ctx, list)?;
     let names: HashMap<&UnitAddress, &[String]> =
         electorate.voters.iter().flat_map(|voter| voter.units.iter().map(|unit| (unit, voter.names.as_slice()))).collect();
     let amounts = split(summary.amount, &payers);

@@ -62,10 +62,13 @@ impl SignedCount {
         totals: &Totals,
     ) -> Result<Self> {
         let with_line: BTreeSet<usize> = lines.iter().filter_map(|line| line.voter).collect();
-        let (mut voters, mut listed) = (Vec::new(), Weight::ZERO);
+        let mut voters = Vec::new();
+        let mut listed = Weight::ZERO;
         for (position, voter) in electorate.voters.iter().enumerate() {
             if list.row.purpose != Purpose::Petition || with_line.contains(&position) {
-                let (units, names, holders) = (voter.units.clone(), voter.names.clone(), voter.holders.clone());
+                let units = voter.units.clone();
+                let names = voter.names.clone();
+                let holders = voter.holders.clone();
                 voters.push(Voter { key: voter.key.clone(), units, names, holders, area: voter.area });
                 listed = listed.plus(Weight { people: 1, area: voter.area }).ok_or(TOO_HEAVY)?;
             }
@@ -109,12 +112,14 @@ pub(super) fn sign_end(
     lines: &[(&LineRow, &LineContent)],
     count: Option<SignedCount>,
 ) -> Result<()> {
-    let (opening, evidence_by_line) = (leaves::build_opening(list)?, lines::load_evidence(ctx, list)?);
+    let opening = leaves::build_opening(list)?;
+    let evidence_by_line = lines::load_evidence(ctx, list)?;
     let mut hashes = LineHashes::new();
     for leaf in leaves::build_leaves(ctx, list, lines.iter().copied(), &evidence_by_line)? {
         hashes.insert(leaf.number, leaves::hash_line(&leaf)?);
     }
-    let (opening_hash, proved_from) = (leaves::hash_opening(&opening)?, find_proved_from(ctx, list)?);
+    let opening_hash = leaves::hash_opening(&opening)?;
+    let proved_from = find_proved_from(ctx, list)?;
     let (size, root) = build_tree(opening_hash, &hashes);
     let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
     let end = End {
@@ -133,7 +138,8 @@ pub(super) fn sign_end(
         table: list.figures.digest,
     };
     let note = end.sign(&derive_signer(ctx.vault, &community.id)?).or_fault("an end that cannot be signed")?;
-    let (opening, hashes) = (column::to_json(OPENING_COLUMN, &opening)?, column::to_json(HASHES_COLUMN, &hashes)?);
+    let opening = column::to_json(OPENING_COLUMN, &opening)?;
+    let hashes = column::to_json(HASHES_COLUMN, &hashes)?;
     list_end::add(ctx.conn, &EndRow { id: end.list, opening, hashes, note: note.to_string(), entry_id: None })?;
     list.figures.end = Some(EndSummary { digest: digest_note(&note), proved_from });
     time_stamps::request(ctx, &community.id, Subject::ListEnd, note.text())
@@ -141,6 +147,7 @@ pub(super) fn sign_end(
 
 pub(super) fn find_end(ctx: &mut Context<'_>, list: &str) -> Result<Option<StoredEnd>> {
     let Some(EndRow { opening, hashes, note, entry_id, .. }) = list_end::find(ctx.conn, list)? else { return Ok(None) };
-    let (opening, hashes) = (column::from_json(OPENING_COLUMN, &opening)?, column::from_json(HASHES_COLUMN, &hashes)?);
+    let opening = column::from_json(OPENING_COLUMN, &opening)?;
+    let hashes = column::from_json(HASHES_COLUMN, &hashes)?;
     Ok(Some(StoredEnd { opening, hashes, note, entry_id }))
 }

@@ -148,7 +148,8 @@ impl Electorate {
 
     /// Sums the voters whom `other` does not have with the same flats and area, and counts those whom it has under other names.
     pub(super) fn find_missing_in(&self, other: &Self) -> Result<(Weight, usize)> {
-        let (mut missing, mut renamed) = (Vec::new(), 0_usize);
+        let mut missing = Vec::new();
+        let mut renamed = 0_usize;
         for voter in &self.voters {
             let position = voter.units.first().and_then(|unit| other.index.find_by_unit(unit));
             let is_same = |same: &&ListVoter| {

@@ -24,7 +24,8 @@ fn write_minutes(ctx: &Context<'_>, meeting: &Meeting, minutes: &Minutes) -> Res
     let to_resolution = |Resolution { text, agreed, opposed, is_owners_matter }: &Resolution| -> Value {
         json!({ "text": text, "agreed": agreed, "opposed": opposed, "is_owners_matter": is_owners_matter })
     };
-    let (plan, needed) = (&meeting.plan, minutes.needed);
+    let plan = &meeting.plan;
+    let needed = minutes.needed;
     let document = json!({
         "format": "yepiao/minutes/v1",
         "salt": ctx.vault.keyed_digest("minutes-salt", &[&meeting.row.id]),
@@ -54,7 +55,8 @@ pub(super) fn list_digests(ctx: &mut Context<'_>, meeting: &Meeting, minutes: &M
 /// Packs the notice of a meeting's resolutions with the minutes and the scans that it names. A notice that an older program
 /// posted, or that was taken down, names none.
 pub fn pack_and_log_access(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Vec<u8>> {
-    let (community, meeting) = (access.community(), load_meeting(ctx, access, id)?);
+    let community = access.community();
+    let meeting = load_meeting(ctx, access, id)?;
     let (entry, minutes) = meeting.row.notice_entry.as_deref().zip(meeting.minutes.as_ref()).ok_or(Refusal::MeetingState)?;
     let mut files = evidence::load_board_files(ctx, community, entry)?;
     let names = board::load_entry(ctx, community, entry)?.content.map(|content| content.names).unwrap_or_default();

@@ -143,7 +143,8 @@ pub fn post_agenda(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, ve
         return Err(Refusal::MeetingPast.into());
     }
     load_term_in_office(ctx, &meeting.row, meeting.day)?;
-    let (title, text) = (format!("{}通知", words::title(meeting.day)), words::announce(meeting.day, &meeting.plan));
+    let title = format!("{}通知", words::title(meeting.day));
+    let text = words::announce(meeting.day, &meeting.plan);
     let entry = board::post_staff_entry(ctx, access, build_entry(title, text))?;
     (meeting.row.state, meeting.row.agenda_entry, meeting.called_on) = (MeetingState::Called, Some(entry.row.id), Some(today));
     save_and_log(ctx, access, meeting, Action::MeetingCalled)
@@ -153,7 +154,8 @@ pub fn post_agenda(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, ve
 pub fn cancel_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str, reason: &str) -> Result<Meeting> {
     let mut meeting = lock_meeting(ctx, access, id, None, &[MeetingState::Called])?;
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
-    let (title, text) = (format!("{}取消", words::title(meeting.day)), words::call_off(meeting.day, &meeting.plan, &reason));
+    let title = format!("{}取消", words::title(meeting.day));
+    let text = words::call_off(meeting.day, &meeting.plan, &reason);
     let agenda =
         meeting.row.agenda_entry.as_deref().map(|entry| board::load_entry(ctx, access.community(), entry)).transpose()?;
     let corrects = agenda.filter(|entry| entry.corrected_by.is_none()).map(|entry| entry.row.id);

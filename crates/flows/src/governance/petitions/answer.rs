@@ -27,7 +27,9 @@ pub struct Answer {
 
 /// `limit` is the petition's [due day](Petition::find_due_day).
 pub fn load_answer(ctx: &mut Context<'_>, petition: &Petition, limit: Option<Date>) -> Result<Answer> {
-    let (row, mut answer, mut earliest_day) = (&petition.row, Answer::default(), None);
+    let row = &petition.row;
+    let mut answer = Answer::default();
+    let mut earliest_day = None;
     if row.handed_in_at.is_none() {
         return Ok(answer);
     }

@@ -80,7 +80,8 @@ impl PhoneDirectory {
         }
         let buildings: BTreeSet<&String> =
             electorate.voters.iter().flat_map(|voter| &voter.units).map(|unit| &unit.building).collect();
-        let (petition_id, buildings) = (petition.to_owned(), buildings.into_iter().cloned().collect());
+        let petition_id = petition.to_owned();
+        let buildings = buildings.into_iter().cloned().collect();
         Ok(Some((Self { petition_id, roll_id, buildings, part_count, numbers: Numbers::default() }, parts)))
     }
 

@@ -134,7 +134,8 @@ pub fn load_petition(ctx: &mut Context<'_>, community: &str, id: &str) -> Result
 
 fn load_newest(ctx: &mut Context<'_>, rows: Vec<PetitionRow>) -> Result<Vec<Petition>> {
     // Counted apart, so that petitions which anybody can open do not hide those that were handed in.
-    let (mut handed_in_count, mut other_count) = (0_usize, 0_usize);
+    let mut handed_in_count = 0_usize;
+    let mut other_count = 0_usize;
     let has_room = |row: &PetitionRow| {
         let count = if row.handed_in_at.is_some() { &mut handed_in_count } else { &mut other_count };
         *count = count.saturating_add(1);

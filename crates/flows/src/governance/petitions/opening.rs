@@ -131,7 +131,8 @@ pub fn open_petition(
     let opens_at = ctx.now.saturating_sub(HOUR_MS);
     let closes_at = ctx.now.saturating_add(DAY_MS.saturating_mul(OPEN_DAYS.into()));
     steps::mark_published(ctx, &mut list, opens_at, closes_at, Some(&electorate))?;
-    let (id, community_id) = (list.row.id.clone(), community.to_owned());
+    let id = list.row.id.clone();
+    let community_id = community.to_owned();
     let (directory, parts) = PhoneDirectory::copy(ctx, community, &id, &electorate)?.unzip();
     let sealed_directory = directory.as_ref().map(|directory| directory.seal(ctx)).transpose()?;
     let row = PetitionRow {

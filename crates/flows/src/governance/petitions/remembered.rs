@@ -39,7 +39,8 @@ pub fn remember(ctx: &Context<'_>, community: &str, petition: &str) -> Result<Ne
 
 /// Exchanges the cookies for a pass to their petitions, with the time at which that ends. Writes nothing.
 pub fn resume(ctx: &mut Context<'_>, community: &str, cookies: &str) -> Result<Option<(Zeroizing<String>, Millis)>> {
-    let (ids, until) = (read_cookies(ctx, community, cookies)?, ctx.now.saturating_add(PASS_TTL_MS));
+    let ids = read_cookies(ctx, community, cookies)?;
+    let until = ctx.now.saturating_add(PASS_TTL_MS);
     if ids.is_empty() {
         return Ok(None);
     }

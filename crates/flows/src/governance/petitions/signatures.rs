@@ -30,7 +30,8 @@ const MAX_LINES_FOR_CHANGED_NUMBER: usize = MAX_LINES_PER_VOTER - 4;
 
 /// The note for a line, with the flat and name that were typed for it.
 pub(super) fn build_note(identity: &ClaimedIdentity, is_from_changed_number: bool) -> PetitionNote {
-    let (unit, name) = (flat::read_declared(&identity.unit), typed::name(&identity.name));
+    let unit = flat::read_declared(&identity.unit);
+    let name = typed::name(&identity.name);
     PetitionNote { unit, name, is_from_changed_number, is_entered_again: false }
 }
 
@@ -93,7 +94,9 @@ fn insert_flat(flats: &mut CountedFlats, units: &[UnitAddress], names: &[String]
 }
 
 fn list_signatures_with_flats(ctx: &mut Context<'_>, petition: &Petition) -> Result<(Vec<RankedLine>, CountedFlats)> {
-    let (mut lines, mut spellings, mut flats) = (list_latest_lines(ctx, petition)?, HashSet::new(), CountedFlats::default());
+    let mut lines = list_latest_lines(ctx, petition)?;
+    let mut spellings = HashSet::new();
+    let mut flats = CountedFlats::default();
     lines.retain(|line| is_signature(line) && spellings.insert(line.content.units.clone()));
     // What was handed in stays as it was counted, also by a program that took two spellings for two flats.
     let handed_in = petition.list.figures.totals.as_ref().map(|totals| totals.answered.people);
@@ -190,7 +193,8 @@ fn append_line(
 ) -> Result<()> {
     let mut id = [0_u8; 16];
     ctx.rng.fill_bytes(&mut id);
-    let (id, at) = (hex::encode(id), ctx.now);
+    let id = hex::encode(id);
+    let at = ctx.now;
     let new_line = NewLine { id, way, at, statement, evidence, entered_by: None, corrects: None, sender: None, petition_note };
     // Without a roll, whether a signature counts depends on who else has claimed the flat.
     let tally = petition.has_roll().then(|| SignatureTally::load(ctx, petition)).transpose()?;

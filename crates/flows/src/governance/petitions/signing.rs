@@ -74,7 +74,8 @@ pub fn send_code(
     address: Option<IpAddr>,
 ) -> Result<Zeroizing<String>> {
     petition.check_not_erased()?;
-    let (community, identity) = (&petition.row.community_id, claimant.identity.validate()?);
+    let community = &petition.row.community_id;
+    let identity = claimant.identity.validate()?;
     if !petition.has_roll() {
         let phone = claimant.parse_declared_phone()?;
         claimant.validate_declared_area(Some(petition.entitled().area))?;
@@ -94,7 +95,8 @@ pub fn issue_pass(
     claimant: &Claimant,
     code: (&str, &str),
 ) -> Result<Result<(Zeroizing<String>, Millis), Refusal>> {
-    let (community, identity) = (&petition.row.community_id, claimant.identity.validate()?);
+    let community = &petition.row.community_id;
+    let identity = claimant.identity.validate()?;
     let signer = if petition.has_roll() {
         let directory = PhoneDirectory::open(ctx, petition)?;
         let found = directory.find_owner(ctx, community, &identity)?;

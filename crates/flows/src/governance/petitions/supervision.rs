@@ -61,7 +61,8 @@ pub fn check_against_roll(ctx: &mut Context<'_>, petition: &Petition, lines: &[R
     let community = &petition.row.community_id;
     let Some(version) = rolls::latest(ctx, community)?.filter(|_| !petition.has_roll()) else { return Ok(None) };
     let electorate = Electorate::load(ctx, community, &version.id, &[])?;
-    let (mut is_on_roll, mut voters) = (Vec::new(), HashSet::new());
+    let mut is_on_roll = Vec::new();
+    let mut voters = HashSet::new();
     for line in lines {
         let voter = find_owner(ctx, community, line)?.and_then(|owner| electorate.find_owner(&owner));
         is_on_roll.push(voter.is_some());

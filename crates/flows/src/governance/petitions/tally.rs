@@ -49,7 +49,8 @@ impl SignatureTally {
     /// Stores the totals after one more line, given the signer's lines with that one last. The petition must be locked.
     pub(super) fn save_with_line(mut self, ctx: &mut Context<'_>, petition: &Petition, own_lines: &[RankedLine]) -> Result<()> {
         let mut newest_first = own_lines.iter().rev();
-        let (added, replaced) = (newest_first.next(), newest_first.next());
+        let added = newest_first.next();
+        let replaced = newest_first.next();
         if let Some(signature) = replaced.filter(|line| signatures::is_signature(line)) {
             self.count(signature, u64::saturating_sub);
         }

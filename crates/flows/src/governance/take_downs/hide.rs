@@ -82,7 +82,8 @@ pub(super) fn hide_list(ctx: &mut Context<'_>, act: &Act<'_>, id: &str, scope: S
     if scope == Scope::Everything && !act.is_independent() {
         return Err(Refusal::TakeDownNeedsSupervisor.into());
     }
-    let (earlier_content, earlier_reason) = (list.content.clone(), list.row.cancel_reason.clone());
+    let earlier_content = list.content.clone();
+    let earlier_reason = list.row.cancel_reason.clone();
     let annexes = mem::take(&mut list.content.annexes);
     if scope != Scope::Files {
         for text in [&mut list.content.text].into_iter().chain(&mut list.row.cancel_reason).filter(|text| !text.is_empty()) {
@@ -97,7 +98,8 @@ pub(super) fn hide_list(ctx: &mut Context<'_>, act: &Act<'_>, id: &str, scope: S
     }
     // A reason for cancelling can follow a take-down, and the notice must go on saying that the title is gone.
     let is_title_gone = list_standing(ctx, id, 0)?.iter().any(|earlier| earlier.scope == Scope::Everything);
-    let (place, recorded_scope) = (Place(Subject::List, id, 0), if is_title_gone { Scope::Everything } else { scope });
+    let place = Place(Subject::List, id, 0);
+    let recorded_scope = if is_title_gone { Scope::Everything } else { scope };
     act.keep_copy(ctx, &place, recorded_scope, copy_list(earlier_content, earlier_reason)?)?;
     list.save(ctx)?;
     if scope == Scope::Everything && !is_title_gone {
@@ -130,7 +132,8 @@ fn copy_list(content: list::Content, cancel_reason: Option<String>) -> Result<Or
 
 /// A result on the board quotes its list's title and questions. Writes it again without them, from the same totals.
 fn rewrite_results(ctx: &mut Context<'_>, act: &Act<'_>, list: &NamedList) -> Result<()> {
-    let (community, link) = (act.access.community(), format!("lists/{}", list.row.id));
+    let community = act.access.community();
+    let link = format!("lists/{}", list.row.id);
     for (id, content) in board::list_results(ctx, community)? {
         if content.link.as_ref() == Some(&link) {
             let original = copy_entry(ctx, &id, &content)?;
@@ -184,7 +187,8 @@ pub(super) fn hide_petition(ctx: &mut Context<'_>, act: &Act<'_>, id: &str) -> R
 
 /// Takes down a reply to an issue. Its day, its party and whether it closed the issue stay.
 pub(super) fn hide_reply(ctx: &mut Context<'_>, act: &Act<'_>, issue: &str, position: i64) -> Result<()> {
-    let (access, number) = (IssueAccess::from(act.access), issue.parse().ok().ok_or(Error::NotFound)?);
+    let access = IssueAccess::from(act.access);
+    let number = issue.parse().ok().ok_or(Error::NotFound)?;
     let row = handle::lock_issue(ctx, &access, number)?;
     let id = row.id.clone();
     let Some(text) = handle::remove_reply_text(ctx, &access, row, position)? else { return Ok(()) };

@@ -100,7 +100,8 @@ impl<'a> Act<'a> {
 pub fn take_down(ctx: &mut Context<'_>, access: &CommunityAccess, request: &Request) -> Result<Vec<Annex>> {
     committee::check_not_under_recall(ctx, access)?;
     let reason = fields::text_or_empty("reason", &request.reason, MAX_REASON_LEN)?;
-    let (act, id) = (Act::new(ctx, access, request.ground, reason)?, request.id.as_str());
+    let act = Act::new(ctx, access, request.ground, reason)?;
+    let id = request.id.as_str();
     match (request.subject, request.scope) {
         (Subject::Entry, Scope::Files | Scope::Text) => hide::hide_entry(ctx, &act, id, request.scope),
         (Subject::List, Scope::Files | Scope::Text | Scope::Everything) => hide::hide_list(ctx, &act, id, request.scope),
@@ -155,7 +156,8 @@ impl Mark {
 pub fn load_marks(ctx: &mut Context<'_>, subject_id: &str) -> Result<HashMap<i64, Mark>> {
     let mut marks: HashMap<i64, Mark> = HashMap::new();
     for row in take_down::list_by_subject(ctx.conn, subject_id)? {
-        let (part, earlier) = (row.part, marks.remove(&row.part));
+        let part = row.part;
+        let earlier = marks.remove(&row.part);
         let undoings = earlier.as_ref().and_then(|mark| mark.last_undoing).into_iter().chain(row.undone_at.zip(row.undone_by));
         let last_undoing = undoings.max_by_key(|(at, _)| *at);
         let standing = earlier.map(|mark| mark.row).filter(|earlier| earlier.undone_at.is_none() && row.undone_at.is_some());

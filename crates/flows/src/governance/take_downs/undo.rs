@@ -136,7 +136,8 @@ fn put_list_back(ctx: &mut Context<'_>, access: &CommunityAccess, role: Enterer,
 
 /// Puts back the board's entries that were written again without a list's title.
 fn put_results_back(ctx: &mut Context<'_>, access: &CommunityAccess, role: Enterer, list: &str) -> Result<()> {
-    let (community, link) = (access.community(), format!("lists/{list}"));
+    let community = access.community();
+    let link = format!("lists/{list}");
     let mut rows = take_down::page(ctx.conn, community, &[Subject::Entry], copies::AFTER_ALL_IDS, i64::MAX)?;
     rows.retain(|row| row.scope == Scope::Everything && row.undone_at.is_none());
     for row in rows {

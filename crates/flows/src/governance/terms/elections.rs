@@ -86,7 +86,8 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
 }
 
 fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    let (id, community) = (poll.row.id.as_str(), poll.row.community_id.as_str());
+    let id = poll.row.id.as_str();
+    let community = poll.row.community_id.as_str();
     let final_at = poll_step::ended_at(ctx.conn, id)?.ok_or(Fault::Impossible("a final poll without its step"))?;
     let (law, day) = load_law_and_day(ctx, community, final_at)?;
     let mut current_term = lock_current(ctx, community)?;
@@ -97,7 +98,8 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let (Some(election), Some((ranking, names))) = (poll.election(), load_ranking(ctx, poll)?) else { return Ok(()) };
     let has_winners = !matches!(ranking.verdict, CommitteeVerdict::TooFewTookPart | CommitteeVerdict::TooFewElected);
     if election.scope == Scope::Whole && has_winners {
-        let (lawful, adopted) = (&law.term_years.value, duties::find_term_years(ctx, community, final_at)?);
+        let lawful = &law.term_years.value;
+        let adopted = duties::find_term_years(ctx, community, final_at)?;
         let years = adopted.unwrap_or(lawful.max).max(lawful.min).min(lawful.max);
         let ends_on = add_years(day, years).ok_or(Fault::Impossible("a term beyond the calendar"))?;
         let mut stored_term =

@@ -77,7 +77,8 @@ fn build_member(
     let holding = match &new_member.unit {
         None => None,
         Some(unit) => {
-            let (unit, number) = (claims::validate_unit(unit)?, roll::latest_version_number(ctx.conn, community)?);
+            let unit = claims::validate_unit(unit)?;
+            let number = roll::latest_version_number(ctx.conn, community)?;
             let name_on_roll = name.split(['（', '(']).next().unwrap_or(&name);
             let messages = [
                 format!("名册上 {unit} 没有叫“{name_on_roll}”的业主。请核对姓名和房号，或者不填房号"),
@@ -140,7 +141,8 @@ fn may_outlast_term(access: &CommunityAccess, term: &Term, today: Date) -> bool 
 /// Enters a committee that was elected outside this service, to replace the current one. Returns the term that is current
 /// afterwards.
 pub fn create_term(ctx: &mut Context<'_>, access: &CommunityAccess, new_term: &NewTerm) -> Result<(StoredTerm, Submission)> {
-    let (community, caller) = (access.community(), access.caller().account.as_str());
+    let community = access.community();
+    let caller = access.caller().account.as_str();
     let previous_term = lock_current(ctx, community)?;
     let (law, today) = load_law_and_today(ctx, community)?;
     if let Some(previous_term) = &previous_term {
@@ -220,7 +222,8 @@ pub(super) fn set_settings(term: &mut Term, settings: &Settings) -> Result<()> {
 pub(super) fn apply_settings(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, by: &str, settings: &Settings) -> Result<()> {
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
     let term = &mut stored_term.term;
-    let (before, old_director) = (notices::describe_members(term), term.director().map(|member| member.id.clone()));
+    let before = notices::describe_members(term);
+    let old_director = term.director().map(|member| member.id.clone());
     if settings.ends_on != term.ends_on && term.find_typist(by, today).is_none() {
         term.typist = Some(Typist { account: by.to_owned(), on: today, latest_end: Some(term.ends_on) });
     }

@@ -50,7 +50,8 @@ fn name_predecessor(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<&
 
 /// During a term the hand-over is to its committee, and after its end to the caretaker.
 pub fn load_hand_over_parties(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<HandOverParties> {
-    let (term, (_, today)) = (&stored_term.term, committee::load_law_and_today(ctx, &stored_term.community)?);
+    let term = &stored_term.term;
+    let (_, today) = committee::load_law_and_today(ctx, &stored_term.community)?;
     let has_ended = term.has_ended(today);
     let done = term.hand_overs.iter().find(|hand_over| term.has_ended(hand_over.day) == has_ended);
     let givers = match done {

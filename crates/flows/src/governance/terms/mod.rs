@@ -53,7 +53,8 @@ fn post_announcement(ctx: &mut Context<'_>, community: &str, actor: Option<&str>
         Some(id) => board::find_correction(ctx, &id)?.is_none().then_some(id),
         None => None,
     };
-    let (period, link) = (Some(Window { from: today, until }), Some("committee".to_owned()));
+    let period = Some(Window { from: today, until });
+    let link = Some("committee".to_owned());
     let entry = NewEntry { origin: Origin::Term, period, link, corrects, ..NewEntry::new(EntryKind::Committee, title, text) };
     Ok(board::post_entry(ctx, community, actor, entry)?.row.id)
 }

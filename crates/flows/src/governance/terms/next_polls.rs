@@ -48,7 +48,8 @@ pub fn create_poll_draft(
     if stored_term.term.has_ended(today) && !matches!(poll_request, CommitteePollRequest::Renewal) {
         return Err(Refusal::TermEnded.into());
     }
-    let (running_polls, last_poll) = (list_running_polls(ctx, stored_term)?, find_last_poll(ctx, &community.id)?);
+    let running_polls = list_running_polls(ctx, stored_term)?;
+    let last_poll = find_last_poll(ctx, &community.id)?;
     let is_already_running = running_polls.iter().any(|poll| match &poll_request {
         CommitteePollRequest::Recall(recalls) => recalls.iter().any(|recall| poll.bound.contains(&recall.member)),
         CommitteePollRequest::ByElection => poll.purpose == PollPurpose::ByElection,
@@ -81,7 +82,8 @@ pub fn create_poll_draft(
                 "当选委员的任期到本届任期届满（{}）为止。",
                 yepiao_assembly::notice::draft::spoken(stored_term.term.ends_on)
             );
-            let (title, seats) = ("补选业主委员会委员".to_owned(), u16::try_from(seats)?);
+            let title = "补选业主委员会委员".to_owned();
+            let seats = u16::try_from(seats)?;
             let item = NewItem::Committee { title, text, scope: Scope::Vacancies, seats, alternates: 0 };
             ("补选业主委员会委员", choose_convener(false), vec![item])
         }
@@ -138,7 +140,8 @@ fn build_recalls(stored_term: &StoredTerm, recalls: Vec<Recall>) -> Result<Vec<N
 /// Builds the election of the next committee. It keeps the current number of seats, made odd and limited to the rules' range,
 /// because a manually entered committee may not follow the rules.
 fn build_next_committee_election(stored_term: &StoredTerm, rules: &RuleSet) -> NewItem {
-    let (bounds, seats) = (rules.rules().seats.value, stored_term.term.seats | 1);
+    let bounds = rules.rules().seats.value;
+    let seats = stored_term.term.seats | 1;
     let seats = if seats == bounds.small_seats { seats } else { seats.max(bounds.min).min(bounds.max) };
     let most_alternates = rules.rules().alternates.value.most(seats.into());
     let alternates = u16::try_from(most_alternates).unwrap_or(0).min(seats.div_euclid(2));

@@ -91,7 +91,8 @@ impl Effect<'_> {
 
     /// Whether the dates change, other than by fitting a new term to the estate's rules of procedure.
     fn moves_dates(&self, footing: Footing, today: Date) -> bool {
-        let (before, after) = (self.before, self.after);
+        let before = self.before;
+        let after = self.after;
         let is_fitted = footing == Footing::Interim
             && after.ends_on < before.ends_on
             && add_years(today, 1).is_some_and(|day| after.ends_on > day);
@@ -108,7 +109,8 @@ fn needs_committee(
     (law, today): (&Law, Date),
     is_own_entry: bool,
 ) -> Result<bool> {
-    let (before, after) = (effect.before, effect.after);
+    let before = effect.before;
+    let after = effect.after;
     if effect.unseats_director() || after.has_too_few(law) || (!is_own_entry && effect.moves_dates(footing, today)) {
         return Ok(true);
     }
@@ -133,9 +135,12 @@ fn find_second_party(
     stored_term: &StoredTerm,
     (change, after): (&Change, &Term),
 ) -> Result<Option<Side>> {
-    let (community, caller, before) = (access.community(), access.caller().account.as_str(), &stored_term.term);
+    let community = access.community();
+    let caller = access.caller().account.as_str();
+    let before = &stored_term.term;
     let (law, today) = load_law_and_today(ctx, community)?;
-    let (side, footing) = (sides::find_side(access, Some(stored_term)), sides::find_footing(ctx, stored_term)?);
+    let side = sides::find_side(access, Some(stored_term));
+    let footing = sides::find_footing(ctx, stored_term)?;
     if side == Side::Street && footing == Footing::Lapsed {
         return Ok(None);
     }
@@ -188,7 +193,8 @@ fn apply(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, by: &str, change: 
 
 /// Applies a change that no supervisor has seen. The owners are told so, until one confirms it.
 fn apply_unconfirmed(ctx: &mut Context<'_>, stored_term: &mut StoredTerm, by: &str, mut change: Change) -> Result<()> {
-    let (id, (_, today)) = (ctx.new_id(), load_law_and_today(ctx, &stored_term.community)?);
+    let id = ctx.new_id();
+    let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
     let term = match &mut change {
         Change::NewTerm(new_term) => &mut **new_term,
         _ => &mut stored_term.term,
@@ -205,14 +211,16 @@ pub(super) fn submit(
     stored_term: &mut StoredTerm,
     change: Change,
 ) -> Result<Submission> {
-    let (by, after) = (access.caller().account.as_str(), preview(&stored_term.term, &change)?);
+    let by = access.caller().account.as_str();
+    let after = preview(&stored_term.term, &change)?;
     match find_second_party(ctx, access, stored_term, (&change, &after))? {
         None => apply(ctx, stored_term, by, change, false)?,
         Some(Side::Street) if !sides::has_supervisor(ctx, access.community(), None)? => {
             apply_unconfirmed(ctx, stored_term, by, change)?;
         }
         Some(waits_for) => {
-            let (id, (_, today)) = (ctx.new_id(), load_law_and_today(ctx, access.community())?);
+            let id = ctx.new_id();
+            let (_, today) = load_law_and_today(ctx, access.community())?;
             audit::record_in_community(ctx, access, Action::TermProposed, &stored_term.id, &[("proposal", id.as_str().into())])?;
             stored_term.term.propose(Proposal { id, by: by.to_owned(), on: today, waits_for, change });
             stored_term.save(ctx)?;

@@ -99,7 +99,8 @@ fn may_remove_automatically(ctx: &mut Context<'_>, stored_term: &StoredTerm, act
     if guards::is_account_being_recalled(ctx, stored_term, actor)? {
         return Ok(false);
     }
-    let (term, (law, _)) = (&stored_term.term, load_law_and_today(ctx, &stored_term.community)?);
+    let term = &stored_term.term;
+    let (law, _) = load_law_and_today(ctx, &stored_term.community)?;
     let Some(member) = term.sitting().find(|member| member.id == seller) else { return Ok(true) };
     let filled_seats = usize::from(term.seats).saturating_sub(term.count_vacancies());
     if !term.has_too_few(law) && law.has_too_few(filled_seats.saturating_sub(1), term.seats.into()) {
@@ -118,7 +119,8 @@ fn may_remove_automatically(ctx: &mut Context<'_>, stored_term: &StoredTerm, act
 fn compare_holdings(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Vec<(String, Ownership)>> {
     let community = stored_term.community.as_str();
     let number = roll::latest_version_number(ctx.conn, community)?;
-    let (mut tracked_members, mut missing_members) = (Vec::new(), Vec::new());
+    let mut tracked_members = Vec::new();
+    let mut missing_members = Vec::new();
     for member in stored_term.term.members.iter().filter(|member| member.left_on.is_none()) {
         let Some(holding) = &member.holding else { continue };
         let current_unit = holders::find_unit(ctx, community, number, &holding.unit)?;

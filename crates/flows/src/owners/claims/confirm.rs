@@ -89,7 +89,8 @@ pub fn confirm(
     let unit = address(&claim);
     let (content, holder) = build_unit_content(ctx, access, &unit, &person, roll_change)?;
     let area = content.as_ref().map(|content| content.area);
-    let (given, cause) = (GivenNumbers::verified(&person.phone)?, Cause::Claim(id));
+    let given = GivenNumbers::verified(&person.phone)?;
+    let cause = Cause::Claim(id);
     let roll_id = match content {
         Some(content) => {
             let change = UnitChange { unit, new_content: Some(content) };
@@ -134,12 +135,14 @@ fn raise_objections(ctx: &mut Context<'_>, claim: &Claim, person: &PersonalData,
             continue;
         }
         let unit = address(claim);
-        let (whole, hundredths) = (area.div_euclid(100), area.rem_euclid(100));
+        let whole = area.div_euclid(100);
+        let hundredths = area.rem_euclid(100);
         let text = format!(
             "业主登记 {} 在会议公告之后确认：{unit}，涉及 1 人、{whole}.{hundredths:02} 平方米。本次表决的名册已经锁定。",
             claim.number
         );
-        let (name, contact) = (person.name.to_string(), person.phone.to_string());
+        let name = person.name.to_string();
+        let contact = person.phone.to_string();
         let statement = Statement {
             person: Objector { name, room: unit.to_string(), contact, flat: None, sign_in: None },
             text: Zeroizing::new(text),

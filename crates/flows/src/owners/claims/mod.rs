@@ -124,10 +124,10 @@ pub(crate) fn validate_unit(address: &UnitAddress) -> Result<UnitAddress, Refusa
 
 pub fn submit(ctx: &mut Context<'_>, community: &str, input: ClaimInput, submitter: Submitter) -> Result<ClaimCredentials> {
     let note = input.note.as_ref().filter(|note| !fields::is_blank(note));
-    let (unit, note) =
-        (validate_unit(&input.unit), note.map(|note| fields::text("note", note, 500).map(Zeroizing::new)).transpose());
-    let (name, phone) =
-        (fields::line("name", &input.name, 60).map(Zeroizing::new), fields::phone(&input.phone).map(Zeroizing::new));
+    let unit = validate_unit(&input.unit);
+    let note = note.map(|note| fields::text("note", note, 500).map(Zeroizing::new)).transpose();
+    let name = fields::line("name", &input.name, 60).map(Zeroizing::new);
+    let phone = fields::phone(&input.phone).map(Zeroizing::new);
     fields::accept_all!(unit, note, name, phone);
     let UnitAddress { building, stair, room } = super::rolls::normalize_address(ctx, community, &unit)?;
     let is_phone_proven = input.phone_pass.is_some_and(|secret| own::proves_phone(ctx, community, &secret, &phone));

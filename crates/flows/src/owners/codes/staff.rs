@@ -58,7 +58,8 @@ fn digest_code(ctx: &Context<'_>, id: &str, code: &str) -> String {
 
 /// Stores a new code, and returns its id and digits.
 fn store_code(ctx: &mut Context<'_>, recipient_digest: String, expires_at: Millis) -> Result<(String, Zeroizing<String>)> {
-    let (id, code) = (ctx.new_id(), generate_code(ctx.rng));
+    let id = ctx.new_id();
+    let code = generate_code(ctx.rng);
     let row = StaffCode { digest: digest_code(ctx, &id, &code), id, recipient_digest, attempts: 0, expires_at };
     staff_code::add(ctx.conn, &row)?;
     Ok((row.id, code))
@@ -109,7 +110,8 @@ pub fn create(ctx: &mut Context<'_>, recipient: &CodeRecipient) -> Result<Issued
             return Err(Refusal::CodeTooSoon { until }.into());
         }
     }
-    let (expires_at, resend_at) = (ctx.now.saturating_add(CODE_TTL_MS), ctx.now.saturating_add(MIN_INTERVAL_MS));
+    let expires_at = ctx.now.saturating_add(CODE_TTL_MS);
+    let resend_at = ctx.now.saturating_add(MIN_INTERVAL_MS);
     let (id, code) = store_code(ctx, recipient_digest, expires_at)?;
     sms_budget::spend(ctx, share)?;
     let limit_keys = limits.into_iter().map(|(key, _)| key).collect();

@@ -55,7 +55,10 @@ impl Fixture {
 
     /// Runs in its own transaction, as the API layer does.
     fn in_transaction<T>(&mut self, work: impl FnOnce(&mut Context<'_>) -> Result<T, Error>) -> Result<T, Error> {
-        let (now, rng, vault, cache) = (self.now, &mut self.rng, &self.vault, &self.cache);
+        let now = self.now;
+        let rng = &mut self.rng;
+        let vault = &self.vault;
+        let cache = &self.cache;
         store::write(&mut self.conn, |conn| work(&mut Context::for_test(conn, now, rng, vault, cache)))
     }
 

@@ -53,8 +53,10 @@ impl<'c> Batch<'c> {
         let mut records = BTreeMap::new();
         for holders in holders.chunks(BATCH_SIZE) {
             for contact in roll_contact::list_by_holders(ctx.conn, community, holders)? {
-                let (phones, history) = (Phones::open(ctx, &contact)?, History::read(&contact)?);
-                let (version, changed_at) = (contact.number_version, contact.number_changed_at);
+                let phones = Phones::open(ctx, &contact)?;
+                let history = History::read(&contact)?;
+                let version = contact.number_version;
+                let changed_at = contact.number_changed_at;
                 records.insert(contact.holder, Record { id: Some(contact.id), phones, version, changed_at, history });
             }
         }
@@ -95,7 +97,8 @@ impl<'c> Batch<'c> {
 
     /// Compares the new number with each one that it follows: the holder's own, and that of each predecessor in a flat.
     pub(super) fn apply(&mut self, ctx: &Context<'_>, update: &PhoneUpdate, outcome: &mut Outcome) {
-        let (own, mut record) = (self.get(&update.holder), self.with_new_numbers(update));
+        let own = self.get(&update.holder);
+        let mut record = self.with_new_numbers(update);
         let load_predecessor = |arrival: &Arrival| arrival.predecessor().map(|key| self.get(key)).unwrap_or_default();
         let mut earlier: Vec<Record> = update.arrivals.iter().map(load_predecessor).collect();
         let departed = own.old_number().filter(|_| update.has_left);
@@ -144,7 +147,8 @@ impl<'c> Batch<'c> {
 
     /// Replaces the edited rows. Deleting and inserting them takes a few statements; updating would take one for each.
     pub(super) fn write(mut self, ctx: &mut Context<'_>) -> Result<()> {
-        let (mut old_ids, mut rows) = (Vec::new(), Vec::new());
+        let mut old_ids = Vec::new();
+        let mut rows = Vec::new();
         for holder in self.edited {
             let Some(record) = self.records.remove(&holder) else { continue };
             old_ids.extend(record.id.clone());

@@ -74,7 +74,8 @@ pub enum Cause<'c> {
 
 /// Stores the numbers. The caller must have locked the roll, and `updates` must name each right holder only once.
 pub(super) fn save(ctx: &mut Context<'_>, access: &CommunityAccess, cause: Cause<'_>, updates: &[PhoneUpdate]) -> Result<()> {
-    let (community, mut outcome) = (access.community(), Outcome::default());
+    let community = access.community();
+    let mut outcome = Outcome::default();
     for updates in updates.chunks(BATCH_SIZE) {
         let mut batch = Batch::load(ctx, community, updates)?;
         for update in updates {
@@ -123,7 +124,8 @@ pub(crate) fn list_changes_since(ctx: &mut Context<'_>, community: &str, since: 
 
 /// The right holders whose number was changed in this time, even if it was changed again later.
 pub(crate) fn list_changed_during(ctx: &mut Context<'_>, community: &str, time: &Range<Millis>) -> Result<BTreeSet<String>> {
-    let (mut holders, mut changed_later) = (BTreeSet::new(), Vec::new());
+    let mut holders = BTreeSet::new();
+    let mut changed_later = Vec::new();
     for (holder, at) in list_changes_since(ctx, community, time.start)? {
         if at < time.end {
             holders.insert(holder);

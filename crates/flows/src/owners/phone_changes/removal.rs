@@ -14,7 +14,8 @@ use crate::{Context, Refusal, Result};
 /// could do it with a number of their own. The old number is not told: it has just got the code. The roll must be locked.
 pub fn remove_own_number(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<()> {
     let update = PhoneUpdate { holder: owner.holder.clone(), given: Some(GivenNumbers::Removed), ..PhoneUpdate::default() };
-    let (mut batch, mut outcome) = (Batch::load(ctx, community, std::slice::from_ref(&update))?, Outcome::default());
+    let mut batch = Batch::load(ctx, community, std::slice::from_ref(&update))?;
+    let mut outcome = Outcome::default();
     batch.apply(ctx, &update, &mut outcome);
     if outcome.changed == 0 {
         return Ok(());

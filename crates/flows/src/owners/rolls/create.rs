@@ -202,7 +202,9 @@ pub(super) fn compare_units(
     let mut old_units: BTreeMap<String, (String, Unit)> =
         old_units.into_iter().map(|(id, unit)| (unit.address.sort_key(), (id, unit))).collect();
     let old_unit_count = old_units.len();
-    let (mut ended_row_ids, mut added_units, mut new_keys) = (Vec::new(), Vec::new(), Vec::new());
+    let mut ended_row_ids = Vec::new();
+    let mut added_units = Vec::new();
+    let mut new_keys = Vec::new();
     for unit in units {
         let key = unit.address.sort_key();
         match old_units.remove(&key) {
@@ -274,7 +276,9 @@ impl PreparedVersion {
 
     /// Writes the rows in this range. Old rows are ended before new ones are added, as an address has only one current row.
     pub(super) fn write(&self, ctx: &mut Context<'_>, rows: Range<usize>) -> Result<()> {
-        let (community, number, ended_count) = (&self.row.community_id, self.row.number, self.ended_row_ids.len());
+        let community = &self.row.community_id;
+        let number = self.row.number;
+        let ended_count = self.ended_row_ids.len();
         let ended_ids = self.ended_row_ids.get(rows.start.min(ended_count)..rows.end.min(ended_count)).unwrap_or_default();
         roll_unit::set_end_version(ctx.conn, ended_ids, number)?;
         let added_range =

@@ -20,7 +20,8 @@ pub(crate) fn erase_unused_units(ctx: &mut Context<'_>, community: &str) -> Resu
     let versions = roll::page(ctx.conn, community, i64::MAX, i64::MAX)?.into_iter();
     let retained_numbers: BTreeSet<i64> =
         versions.filter(|version| !erased_ids.contains(&version.id)).map(|version| version.number).collect();
-    let (mut holders, mut after) = (HashSet::new(), String::new());
+    let mut holders = HashSet::new();
+    let mut after = String::new();
     loop {
         let rows = roll_unit::page_all_versions(ctx.conn, community, &after, BATCH_SIZE)?;
         let Some(last) = rows.last() else { break };

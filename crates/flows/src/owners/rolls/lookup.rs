@@ -171,7 +171,8 @@ pub(crate) fn load_voters(
 /// The units of a right holder on the newest roll, in no order.
 pub(crate) fn list_held_units(ctx: &mut Context<'_>, community: &str, holder: &str) -> Result<Vec<Unit>> {
     let Some(version) = latest(ctx, community)? else { return Ok(Vec::new()) };
-    let (vault, number) = (ctx.vault, version.number);
+    let vault = ctx.vault;
+    let number = version.number;
     let mut units: Vec<Unit> = if is_indexed(ctx, community)? {
         let mut search = Search { community, number, extent: &[], asked_keys: BTreeSet::new(), units: BTreeMap::new() };
         search.add_keys(ctx, vec![derive_voter_key(vault, &[holder])])?;

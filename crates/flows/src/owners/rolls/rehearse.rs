@@ -56,7 +56,8 @@ pub(crate) fn copy_for_rehearsal(
         let representative = content.representative.as_ref().and_then(|name| names.get(name).cloned());
         units.push(Unit { address, content: UnitContent { representative, owners, ..content } });
     }
-    let (id, counting) = (ctx.new_id(), version.counting());
+    let id = ctx.new_id();
+    let counting = version.counting();
     let new = NewVersion {
         id,
         previous: None,

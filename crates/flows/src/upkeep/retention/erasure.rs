@@ -95,7 +95,8 @@ fn list_expiries(ctx: &mut Context<'_>, community: &str, unerased_petitions: &[S
 }
 
 fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
-    let (mut plan, earliest_due) = (ErasurePlan::default(), add_days(ctx.now, ERASURE_NOTICE_DAYS));
+    let mut plan = ErasurePlan::default();
+    let earliest_due = add_days(ctx.now, ERASURE_NOTICE_DAYS);
     let (completed_erasures, announced_erasures): (Vec<_>, Vec<_>) =
         erasure::list(ctx.conn, community)?.into_iter().partition(|row| row.done_at.is_some());
     if erasure::find_hold(ctx.conn, community)?.is_some() {
@@ -129,7 +130,8 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
     }
     plan.unused_annexes = unused_annexes::list(ctx, community, &erased_ids)?;
     for (subject, expiry) in expiry_by_id {
-        let (community_id, kind) = (community.to_owned(), expiry.kind);
+        let community_id = community.to_owned();
+        let kind = expiry.kind;
         plan.to_announce.push(Erasure { subject, community_id, kind, due_at: earliest_due, done_at: None });
     }
     plan.to_erase.extend(claim::ids_due_for_erasure(ctx.conn, community, ctx.now)?.into_iter().map(|id| (Kind::Claim, id)));
@@ -254,7 +256,8 @@ pub fn list_upcoming_erasures(ctx: &mut Context<'_>, access: &CommunityAccess) -
     let has_lists = announced_rows.iter().any(|row| row.kind == Kind::List);
     let petition_ids = if has_lists { petitions::erasure::list_unerased(ctx, access.community())? } else { Vec::new() };
     for row in announced_rows {
-        let (kind, of_petitions) = (row.kind, petition_ids.contains(&row.subject));
+        let kind = row.kind;
+        let of_petitions = petition_ids.contains(&row.subject);
         if of_petitions && !may_read_names(access) {
             continue;
         }

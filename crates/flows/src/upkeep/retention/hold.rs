@@ -45,7 +45,8 @@ fn lock_hold(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Option<L
 /// Puts all erasure in the community on hold, or updates the reason of an existing hold. A supervisor who does that takes the
 /// hold over.
 pub fn place_hold(ctx: &mut Context<'_>, access: &CommunityAccess, reason: &str) -> Result<()> {
-    let (id, reason) = (access.community(), Zeroizing::new(fields::text("reason", reason, 500)?));
+    let id = access.community();
+    let reason = Zeroizing::new(fields::text("reason", reason, 500)?);
     let placed_at = lock_hold(ctx, access)?.map_or(ctx.now, |earlier_hold| earlier_hold.placed_at);
     if community::by_id(ctx.conn, id)?.is_some_and(|row| row.rehearsal_of.is_some()) {
         return Err(Refusal::RehearsalNotHeld.into());

@@ -80,7 +80,8 @@ fn sign_download_token(ctx: &Context<'_>, poll: &str, unit: &str, until: Millis)
 /// The id of the unit that a token names, unless it is forged, of another poll, or too old.
 fn read_download_token<'t>(ctx: &Context<'_>, poll: &str, token: &'t str) -> Option<&'t str> {
     let mut parts = token.split('.');
-    let (unit, until) = (parts.next()?, parts.next()?.parse::<Millis>().ok()?);
+    let unit = parts.next()?;
+    let until = parts.next()?.parse::<Millis>().ok()?;
     let is_signed = bool::from(sign_download_token(ctx, poll, unit, until).as_bytes().ct_eq(token.as_bytes()));
     (is_signed && ctx.now < until).then_some(unit)
 }
@@ -97,7 +98,8 @@ fn check_record_restricted(ctx: &mut Context<'_>, poll: &str) -> Result<String> 
 
 /// Sends a code to the owner, if the newest roll has a phone number for them.
 pub fn send_code(ctx: &mut Context<'_>, poll: &str, identity: &ClaimedIdentity) -> Result<SentCode> {
-    let (community, identity) = (check_record_restricted(ctx, poll)?, identity.validate()?);
+    let community = check_record_restricted(ctx, poll)?;
+    let identity = identity.validate()?;
     let scope = CodeScope { community: &community, purpose: Purpose::Record, subject: &identity.subject(poll) };
     let phone = identity.reserve_phone(ctx, scope)?;
     codes::send(ctx, scope, phone.as_deref().map(String::as_str))
@@ -111,7 +113,8 @@ pub fn issue_download_token(
     identity: &ClaimedIdentity,
     (challenge, code): (&str, &str),
 ) -> Result<Result<(Zeroizing<String>, Millis), Refusal>> {
-    let (community, identity) = (check_record_restricted(ctx, poll)?, identity.validate()?);
+    let community = check_record_restricted(ctx, poll)?;
+    let identity = identity.validate()?;
     let scope = CodeScope { community: &community, purpose: Purpose::Record, subject: &identity.subject(poll) };
     if let Err(refusal) = identity.check_code(ctx, scope, (challenge, code))? {
         return Ok(Err(refusal));

@@ -370,8 +370,10 @@ mod tests {
 
     #[test]
     fn the_security_notes_have_this_table_in_both_languages() {
-        let page =
-            concat!(include_str!("../../../../../docs/manual/security.md"), include_str!("../../../../../docs/reference/privacy.md"));
+        let page = concat!(
+            include_str!("../../../../../docs/manual/security.md"),
+            include_str!("../../../../../docs/reference/privacy.md")
+        );
         for (language, header_row) in
             ["| 内容 | 为什么 | 给谁看 | 到什么时候 |", "| what | why | who sees it | until |"].into_iter().enumerate()
         {

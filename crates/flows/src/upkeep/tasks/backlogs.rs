@@ -187,7 +187,8 @@ impl Reach {
 
 /// Counts what waits for the caller in each of these communities.
 pub fn list(ctx: &mut Context<'_>, caller: &Caller, estates: Vec<Community>) -> Result<Vec<EstateBacklogs>> {
-    let (mut result, outage) = (Vec::new(), sms_health::read_outage(ctx)?);
+    let mut result = Vec::new();
+    let outage = sms_health::read_outage(ctx)?;
     for community in estates {
         let access = access::authorize(ctx, caller, &community.id, Right::See)?;
         result.push(load_estate(ctx, &access, community, &outage, Reach::Own)?);
@@ -228,7 +229,8 @@ pub(super) fn load_estate(
     let duties = duties::list_open_duties(ctx, access, &community, polls.iter().flat_map(|poll| poll.duties.clone()).collect())?;
     let group_deadline = communities::group_deadline(&community)?;
     let plan = if all_polls.is_empty() { polls::plan_first_assembly(ctx, &community)? } else { Vec::new() };
-    let (is_office_staff, titles) = (access.is_office_staff(), committee::load_titles(ctx, access)?);
+    let is_office_staff = access.is_office_staff();
+    let titles = committee::load_titles(ctx, access)?;
     Ok(EstateBacklogs { community, group_deadline, plan, roles, is_office_staff, titles, tasks, duties, polls })
 }
 
@@ -238,14 +240,16 @@ fn count_community_backlogs(
     reach: Reach,
     needs_poll: bool,
 ) -> Result<Vec<Backlog>> {
-    let (community, mut tasks) = (access.community(), Collector::default());
+    let community = access.community();
+    let mut tasks = Collector::default();
     let one_task_if = |is_missing: bool| (i64::from(is_missing), None);
     if access.caller().is_operator || access.is_office_staff() {
         let chair_count = membership::count(ctx.conn, community, Role::Chair)?;
         tasks.add(BacklogKind::ChairMissing, one_task_if(chair_count == 0));
     }
     if reach.covers(access, Right::ImportRoll) {
-        let (imports, roll) = (task::import_backlog(ctx.conn, community)?, rolls::latest(ctx, community)?);
+        let imports = task::import_backlog(ctx.conn, community)?;
+        let roll = rolls::latest(ctx, community)?;
         tasks.add(BacklogKind::RollMissing, one_task_if(imports.0 == 0 && roll.is_none()));
         tasks.add(BacklogKind::Imports, imports);
     }
@@ -407,7 +411,8 @@ fn count_undelivered_slips(ctx: &mut Context<'_>, access: &CommunityAccess, poll
 
 /// A teller's next task after the voting: enter the envelopes from the boxes, then count, then seal the sheet.
 fn next_teller_task(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Option<Backlog>> {
-    let (id, account) = (poll.row.id.as_str(), access.caller().account.as_str());
+    let id = poll.row.id.as_str();
+    let account = access.caller().account.as_str();
     if !access.is_appointed(ctx, id, &[Role::Teller])? {
         return Ok(None);
     }

@@ -70,7 +70,8 @@ pub(super) fn list_notice_tasks(
     let Some(oldest) = cancellations.first() else { return Ok(Vec::new()) };
     let notices = list_notices(ctx, access.community(), oldest.at, NOTICE_WORD)?;
     // One notice can name several polls. But two polls with the same title take two notices.
-    let (mut counted, mut tasks) = (HashSet::new(), Vec::new());
+    let mut counted = HashSet::new();
+    let mut tasks = Vec::new();
     for Cancellation { poll, title, at } in cancellations {
         let mut own = notices.iter().filter(|notice| notice.posted_at >= *at && notice.names_poll(title));
         if !own.any(|notice| counted.insert((notice.number, title))) {

@@ -11,7 +11,8 @@ pub(super) fn count_days(from: Date, to: Date) -> i64 {
 
 /// The year is named only if it is not this year.
 pub(super) fn name_day(day: Date, today: Date) -> Text<String> {
-    let (zh, en) = (format!("{}月{}日", day.month(), day.day()), format!("{} {}", day.day(), day.strftime("%b")));
+    let zh = format!("{}月{}日", day.month(), day.day());
+    let en = format!("{} {}", day.day(), day.strftime("%b"));
     if day.year() == today.year() { [zh, en] } else { [format!("{}年{zh}", day.year()), format!("{en} {}", day.year())] }
 }
 

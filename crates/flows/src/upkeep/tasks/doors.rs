@@ -25,7 +25,8 @@ const EXTENSION_LEAD_DAYS: i64 = 3;
 
 /// How many people and how much area are missing. `None` if nothing is.
 fn describe_shortfall(needed: Weight, took_part: Weight) -> Option<Text<String>> {
-    let (people, area) = (needed.people.saturating_sub(took_part.people), needed.area.saturating_sub(took_part.area));
+    let people = needed.people.saturating_sub(took_part.people);
+    let area = needed.area.saturating_sub(took_part.area);
     let people =
         (people > 0).then(|| [format!("{people} 人"), format!("{people} {}", if people == 1 { "person" } else { "people" })]);
     let metres = format!("{}.{:02}", area.div_euclid(100), area.rem_euclid(100));
@@ -52,7 +53,8 @@ pub(super) fn warn_of_shortfall(ctx: &mut Context<'_>, poll: &Poll) -> Result<Op
 
 /// Reminders, and slips. Both can be done until the voting ends.
 pub(super) fn list_door_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
-    let (poll, mut tasks) = (facts.poll, Vec::new());
+    let poll = facts.poll;
+    let mut tasks = Vec::new();
     if !matches!(poll.phase(), Phase::Announced | Phase::Open | Phase::Closed) {
         return Ok(tasks);
     }

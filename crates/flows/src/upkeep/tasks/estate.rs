@@ -36,7 +36,8 @@ pub(super) fn list_estate_tasks(
     counted: &EstateBacklogs,
     last_cancellation: Option<&Cancellation>,
 ) -> Result<Vec<Task>> {
-    let (community, mut tasks) = (&counted.community, Vec::new());
+    let community = &counted.community;
+    let mut tasks = Vec::new();
     // The kinds are declared in the order of a new estate's first steps.
     for backlog in BacklogKind::ALL.iter().filter_map(|kind| counted.tasks.iter().find(|backlog| backlog.kind == *kind)) {
         if matches!(backlog.kind, BacklogKind::IssuesNew | BacklogKind::IssuesOpen) {

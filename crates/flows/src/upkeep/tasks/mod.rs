@@ -86,14 +86,17 @@ pub struct DoneTask {
 /// Works out an estate's tasks. Chairs, members and supervisors also get each other's; everybody else gets only their own.
 pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTasks> {
     let oversees = access.has_right(Right::SeeTerm);
-    let (community, outage) = (communities::get(ctx, access)?, sms_health::read_outage(ctx)?);
+    let community = communities::get(ctx, access)?;
+    let outage = sms_health::read_outage(ctx)?;
     let today = communities::local_date(&community, ctx.now)?;
     let backlogs = backlogs::load_estate(ctx, access, community, &outage, if oversees { Reach::Estate } else { Reach::Own })?;
     let term = if oversees { committee::find_current(ctx, access.community())? } else { None };
     let open_duties = list_all_duties(ctx, access, &backlogs)?;
     let recalls = term::list_own_recalls(ctx, access, term.as_ref())?;
 
-    let (mut tasks, mut running_polls, mut failed_polls) = (Vec::new(), Vec::new(), Vec::new());
+    let mut tasks = Vec::new();
+    let mut running_polls = Vec::new();
+    let mut failed_polls = Vec::new();
     for counted in &backlogs.polls {
         let is_recalled = recalls.contains(&counted.poll.row.id);
         tasks.extend(polls::list_poll_tasks(ctx, counted, &open_duties, is_recalled)?);
@@ -228,7 +231,8 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
     let OpenDuty { duty, subject, about, due } = open_duty;
     // What follows from a decision outlasts its poll, so it does not belong to it.
     let poll = poll.filter(|_| polls::is_about_result(*duty) || *duty == Duty::FirstMeeting);
-    let ((area, roles), wording) = (duty_words::assign_duty(*duty), duty_words::describe_duty(*duty));
+    let (area, roles) = duty_words::assign_duty(*duty);
+    let wording = duty_words::describe_duty(*duty);
     let name = about.as_deref().unwrap_or_default();
     let task = Task {
         about: about.clone().filter(|_| !wording.title.iter().any(|title| title.contains("{}"))),

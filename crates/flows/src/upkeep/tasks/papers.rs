@@ -14,7 +14,9 @@ use crate::voting::polls::{Poll, local_day};
 use crate::{Context, Result, Right};
 
 pub(super) fn find_paper_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
-    let (poll, access, id) = (facts.poll, &facts.counted.access, &facts.poll.row.id);
+    let poll = facts.poll;
+    let access = &facts.counted.access;
+    let id = &facts.poll.row.id;
     let template = match poll.phase() {
         Phase::Announced | Phase::Open if access.is_appointed(ctx, id, &[Role::Teller])? => words::PRINT_PAPERS,
         Phase::Announced if access.has_right(Right::SeeTerm) => words::ASK_FOR_PAPERS,
@@ -29,7 +31,8 @@ pub(super) fn find_paper_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> R
 
 /// On the voting's last day and its eve. Afterwards no hand-over can be recorded, and such a paper is lost.
 pub(super) fn find_sealing_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
-    let (poll, id) = (facts.poll, &facts.poll.row.id);
+    let poll = facts.poll;
+    let id = &facts.poll.row.id;
     let Some(ends) = poll.course.ends().filter(|ends| poll.phase() == Phase::Open && ctx.now < *ends) else { return Ok(None) };
     let last_day = local_day(poll, ends.saturating_sub(1))?;
     let is_due = count_days(facts.today, last_day) <= 1
@@ -50,7 +53,8 @@ pub(super) fn warn_of_envelopes(mut task: Task, poll: &Poll, until: Millis) -> T
 }
 
 pub(super) fn find_box_photo_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
-    let (poll, access) = (facts.poll, &facts.counted.access);
+    let poll = facts.poll;
+    let access = &facts.counted.access;
     let template = match poll.phase() {
         Phase::Closed if access.is_appointed(ctx, &poll.row.id, &[Role::Teller])? => words::PHOTOGRAPH_BOXES,
         Phase::Counted | Phase::Published | Phase::Final if access.has_right(Right::SeeFiling) => words::UPLOAD_BOX_PHOTOS,

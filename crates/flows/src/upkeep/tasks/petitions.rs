@@ -35,7 +35,8 @@ impl PetitionPlan {
         let limit = history.petition_limit?;
         let stages = planner.plan(history).ok()?;
         let find_day = |phase| stages.iter().find(|stage| stage.phase == phase).map(|stage| stage.from);
-        let (voting_day, holiday) = (find_day(Phase::Open)?, planner.find_notice_holiday(find_day(Phase::Announced)?));
+        let voting_day = find_day(Phase::Open)?;
+        let holiday = planner.find_notice_holiday(find_day(Phase::Announced)?);
         let step_day = planner.find_petition_day(next, history).ok()??;
         Some(Self { today: history.today, limit, voting_day, step_day, holiday: holiday.map(|holiday| holiday.name.clone()) })
     }

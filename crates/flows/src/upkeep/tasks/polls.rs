@@ -107,7 +107,8 @@ pub(super) fn list_poll_tasks(
     duties: &[OpenDuty],
     is_recalled: bool,
 ) -> Result<Vec<Task>> {
-    let (poll, access) = (&counted.poll, &counted.access);
+    let poll = &counted.poll;
+    let access = &counted.access;
     let history = polls::read_history(ctx, poll)?;
     let facts = PollFacts { poll, counted, duties, history, today: polls::local_day(poll, ctx.now)? };
     let oversees = access.has_right(Right::SeeTerm);
@@ -196,7 +197,8 @@ pub(super) fn find_question_task(poll: &Poll) -> Option<Task> {
 }
 
 fn list_notice_tasks(facts: &PollFacts<'_>, now: Millis) -> Result<Vec<Task>> {
-    let (poll, mut tasks) = (facts.poll, Vec::new());
+    let poll = facts.poll;
+    let mut tasks = Vec::new();
     for notice in facts.counted.required_notices.iter().filter(|notice| !notice.is_posted()) {
         let is_frozen = matches!(notice.status, PostingStatus::Unposted { .. });
         let task = describe_notice(notice.kind, is_frozen);
@@ -247,7 +249,8 @@ pub(super) fn find_meeting_notice_task(poll: &Poll, now: Millis) -> Result<Optio
 
 /// The tasks that are only counted: objections, nominations, requests and the tellers' work.
 fn list_counted_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
-    let (poll, mut tasks) = (facts.poll, Vec::new());
+    let poll = facts.poll;
+    let mut tasks = Vec::new();
     for backlog in facts.counted.tasks.iter().filter(|backlog| backlog.kind != BacklogKind::Deliveries) {
         let task = match backlog.kind {
             BacklogKind::Nominations => describe_reviews(ctx, facts, backlog.count)?,

@@ -53,7 +53,8 @@ pub(super) fn find_repeat_task(
         ];
         return Ok(Some(Task { details: vec![words.map(str::to_owned)], ..task }));
     }
-    let (ended_on, today) = (polls::local_day(poll, poll.course.ends().unwrap_or(ctx.now))?, polls::local_day(poll, ctx.now)?);
+    let ended_on = polls::local_day(poll, poll.course.ends().unwrap_or(ctx.now))?;
+    let today = polls::local_day(poll, ctx.now)?;
     let open_duty = duties.iter().find(|open_duty| stands_for(poll, open_duty, term));
     Ok(open_duty.filter(|_| count_days(ended_on, today) <= FOLLOW_UP_DAYS).map(|duty| task.with_deadline(Some(&duty.due))))
 }

@@ -61,7 +61,8 @@ pub(super) fn describe_group_limit(facts: &PollFacts<'_>) -> Option<Text<String>
 }
 
 fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
-    let (poll, access) = (facts.poll, &facts.counted.access);
+    let poll = facts.poll;
+    let access = &facts.counted.access;
     // Without a roll, the estate has the task to import one.
     let Some(version) = rolls::latest(ctx, access.community())? else { return Ok(None) };
     if version.parking_as_area != poll.rules.rules().parking_as_area.value {
@@ -95,7 +96,8 @@ fn is_period_over(ctx: &mut Context<'_>, facts: &PollFacts<'_>, period: LegalPer
 }
 
 fn find_task_after_period(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Option<Task>> {
-    let (poll, now) = (facts.poll, ctx.now);
+    let poll = facts.poll;
+    let now = ctx.now;
     let has_candidates = poll.phase() == Phase::CandidatesPublished;
     if has_candidates && nominations::differs_from_published(ctx, poll)? {
         let hint = ["名单公布以后有了变化，要重新公布", "The list has changed since it was published"].map(str::to_owned);
@@ -167,7 +169,8 @@ pub(super) fn find_preparation_task(poll: &Poll, missing: &[Refusal], now: Milli
 /// `None` once its period is over, because it then delays nothing any more.
 pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Text<String>>> {
     let Some(late) = poll.find_late_notice(now).filter(|late| !late.is_over) else { return Ok(None) };
-    let (today, rules) = (polls::local_day(poll, now)?, poll.rules.rules());
+    let today = polls::local_day(poll, now)?;
+    let rules = poll.rules.rules();
     if let Some(day) = poll.find_expected_start(now) {
         let words = ["公告贴晚了，投票要等到{}，由您手动开始。", "The notice was late, so you begin the voting by hand, on {}."];
         return Ok(Some(days::fill_day(words, day, today)));
@@ -188,7 +191,8 @@ pub(super) fn describe_late_notice(poll: &Poll, now: Millis) -> Result<Option<Te
 }
 
 fn describe_last_start(poll: &Poll, now: Millis) -> Option<Text<String>> {
-    let (last_start, rules) = (poll.find_last_start()?, poll.rules.rules());
+    let last_start = poll.find_last_start()?;
+    let rules = poll.rules.rules();
     let min = rules.vote_window_days.value.min;
     if last_start < now {
         return Some([
@@ -220,7 +224,8 @@ fn find_late_start_task(poll: &Poll, now: Millis) -> Result<Option<Task>> {
 }
 
 fn find_opening_task(facts: &PollFacts<'_>, now: Millis) -> Result<Option<Task>> {
-    let (poll, blockers) = (facts.poll, &facts.counted.opening_blockers);
+    let poll = facts.poll;
+    let blockers = &facts.counted.opening_blockers;
     let missing: Vec<Refusal> = blockers.iter().map(|(refusal, _)| *refusal).collect();
     if let Some(task) = find_preparation_task(poll, &missing, now)? {
         return Ok(Some(task));
@@ -328,7 +333,8 @@ pub(super) fn find_filing_task(poll: &Poll, duties: &[OpenDuty], today: Date) ->
 }
 
 fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec<Task>> {
-    let (poll, mut tasks) = (facts.poll, Vec::new());
+    let poll = facts.poll;
+    let mut tasks = Vec::new();
     if poll.phase() == Phase::Published {
         let earlier = ctx.now.saturating_sub(FINAL_GRACE_MS);
         if !facts.is_step_held() && is_period_over(ctx, facts, LegalPeriod::ResultComment, earlier)? {

@@ -112,7 +112,8 @@ pub(crate) fn count_stages(poll: &Poll) -> (usize, usize) {
 }
 
 pub(super) fn describe_poll(ctx: &mut Context<'_>, counted: &PollBacklogs, today: Date) -> Result<RunningPoll> {
-    let (poll, phase) = (&counted.poll, counted.poll.phase());
+    let poll = &counted.poll;
+    let phase = counted.poll.phase();
     let (stage, stage_count) = count_stages(poll);
     let expected_start = poll.find_expected_start(ctx.now);
     let day = match poll.course.announced().filter(|_| phase == Phase::Announced) {
@@ -191,7 +192,8 @@ fn explain_period_end(poll: &Poll) -> Option<Text<String>> {
         Phase::Published => (LegalPeriod::ResultComment, rules.result_comment_days.value),
         _ => return None,
     };
-    let (calendar, began) = (&rules.calendar.value, poll.timetable().into_iter().find(|dates| dates.period == period)?.began);
+    let calendar = &rules.calendar.value;
+    let began = poll.timetable().into_iter().find(|dates| dates.period == period)?.began;
     describe_holiday(calendar, calendar.date_at(began).ok()?, length)
 }
 
@@ -238,7 +240,8 @@ pub(super) fn list_running_lists(
     if !access.has_right(Right::SeeLines) && !access.has_right(Right::EnterLines) {
         return Ok(Vec::new());
     }
-    let (today, mut lists) = (communities::local_date(community, ctx.now)?, Vec::new());
+    let today = communities::local_date(community, ctx.now)?;
+    let mut lists = Vec::new();
     for row in task::list_running_lists(ctx.conn, &community.id, ctx.now)? {
         let Some((opens_at, closes_at)) = row.opens_at.zip(row.closes_at) else { continue };
         let last_day = communities::local_date(community, closes_at.saturating_sub(1))?;

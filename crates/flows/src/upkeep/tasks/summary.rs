@@ -75,7 +75,8 @@ fn summarize_poll(facts: &EstateFacts<'_>, poll: &Poll) -> Result<Vec<Task>> {
     if let Some(task) = polls::find_lapse_task(poll, facts.now)? {
         return Ok(vec![task]);
     }
-    let (id, counts) = (&poll.row.id, facts.counts);
+    let id = &poll.row.id;
+    let counts = facts.counts;
     let objections = counts.objections.get(id).and_then(|count| describe_backlog(BacklogKind::Objections, *count));
     let road_task = match poll.phase() {
         Phase::Announced if !counts.preparations.prepared.contains(id) => {

@@ -52,7 +52,8 @@ pub(super) fn adapt_duty(
     term: Option<&StoredTerm>,
     has_successor: bool,
 ) -> Option<Task> {
-    let (term, deadline) = (term.map(|stored_term| &stored_term.term), Some(&open_duty.due));
+    let term = term.map(|stored_term| &stored_term.term);
+    let deadline = Some(&open_duty.due);
     let next_alternate = term.and_then(Term::next_alternate);
     Some(match (open_duty.duty, next_alternate) {
         (Duty::HandOver, _) if !has_successor => describe_invitation(term?.director()?).with_deadline(deadline),
@@ -77,7 +78,8 @@ pub(super) fn list_undated_tasks(
     counted: &EstateBacklogs,
     duties: &[OpenDuty],
 ) -> Result<Vec<Task>> {
-    let ((law, today), term) = (committee::load_law_and_today(ctx, &stored_term.community)?, &stored_term.term);
+    let (law, today) = committee::load_law_and_today(ctx, &stored_term.community)?;
+    let term = &stored_term.term;
     let has_caretaker = term.caretaker.as_ref().is_some_and(|caretaker| caretaker.account.is_some());
     let mut tasks = Vec::new();
     if term.has_ended(today) {

@@ -85,7 +85,8 @@ fn commit_locked_batches(ctx: &mut Context<'_>, batches: Vec<(&PollBallots<'_>, 
     let session_ids: Vec<&str> = ballots.map(|incoming| incoming.session_id.as_str()).collect();
     let sessions = cast_session::list_standings(ctx.conn, &session_ids)?;
     let sessions: HashMap<&str, &SessionStanding> = sessions.iter().map(|row| (row.session.id.as_str(), row)).collect();
-    let (mut logs, mut admitted) = (Vec::new(), Vec::new());
+    let mut logs = Vec::new();
+    let mut admitted = Vec::new();
     for (batch, writer) in batches {
         let (casts, admissions) = admit_ballots(ctx, batch, &sessions)?;
         logs.push((writer, casts));
@@ -114,7 +115,8 @@ fn admit_ballots<'b>(
     let helped = batch.ballots.iter().filter_map(|incoming| find_session(incoming)).filter(|row| row.has_helper);
     let helped: Vec<String> = helped.map(|row| row.session.credential.clone()).collect();
     let help_mandates = mandates::find_assisted_voters(ctx, batch.poll.poll_id(), &helped)?;
-    let (mut casts, mut admissions) = (Vec::new(), Vec::new());
+    let mut casts = Vec::new();
+    let mut admissions = Vec::new();
     for incoming in &batch.ballots {
         admissions.push(match find_session(incoming) {
             None => Err(Refusal::CastSessionEnded),
@@ -145,7 +147,8 @@ fn settle_ballots(
     admissions: Vec<Admission>,
     appended: log::CastResults,
 ) -> Result<log::CastResults> {
-    let (mut appended, mut results) = (appended.into_iter(), Vec::with_capacity(admissions.len()));
+    let mut appended = appended.into_iter();
+    let mut results = Vec::with_capacity(admissions.len());
     for (incoming, admission) in batch.ballots.iter().zip(admissions) {
         results.push(match admission {
             Ok(help_mandate) => {

@@ -46,7 +46,8 @@ fn normalise_last_four(input: &str) -> Zeroizing<String> {
 
 /// Whether `typed` matches the last four characters of any right holder's ID number.
 pub(super) fn matches_last_four(ctx: &mut Context<'_>, community: &str, voter: &Voter, typed: &str) -> Result<bool> {
-    let (typed, holders) = (normalise_last_four(typed), load_holders(ctx, community, voter)?);
+    let typed = normalise_last_four(typed);
+    let holders = load_holders(ctx, community, voter)?;
     Ok(holders.iter().filter_map(Owner::last_four).filter(|stored| constant_time_eq(stored, &typed)).count() > 0)
 }
 
@@ -58,7 +59,8 @@ pub(super) fn matches_any_holder(
     typed_name: &str,
     last_four: &str,
 ) -> Result<bool> {
-    let (typed_name, last_four) = (typed::name(typed_name), normalise_last_four(last_four));
+    let typed_name = typed::name(typed_name);
+    let last_four = normalise_last_four(last_four);
     let holders = load_holders(ctx, community, voter)?;
     let is_match = |owner: &&Owner| {
         name::is_same(&typed::name(&owner.name), &typed_name)

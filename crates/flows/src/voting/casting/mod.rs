@@ -120,7 +120,8 @@ fn check_opened(poll: &Poll) -> Result<()> {
 fn build_casting_poll(ctx: &mut Context<'_>, poll: &Poll, community: String) -> Result<CastingPoll> {
     let ParsedOpening { opening, election, rules, .. } = opening::load_active_opening(ctx, poll)?;
     let (_, area_credentials) = opening::load_credentials(ctx, &poll.row.id)?;
-    let (id, origin) = (&poll.row.id, &opening.origin);
+    let id = &poll.row.id;
+    let origin = &opening.origin;
     let receipt_signer = log::note_signer(ctx, id, origin, log::Purpose::Receipt)?;
     let checkpoint_signer = log::note_signer(ctx, id, origin, log::Purpose::Log)?;
     let serial_secret = derive_serial_secret(ctx, id)?;

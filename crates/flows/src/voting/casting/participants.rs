@@ -74,7 +74,8 @@ impl Cached for ExtractSigner {
 /// Signs the extract of a voter who took part. `None` if no result is published.
 pub(super) fn sign_extract(ctx: &mut Context<'_>, poll: &Poll, voter: &MaskedVoter) -> Result<Option<String>> {
     let Some(result) = poll.course.result().filter(|_| poll.phase() != Phase::Cancelled) else { return Ok(None) };
-    let (id, cache) = (poll.row.id.as_str(), ctx.cache);
+    let id = poll.row.id.as_str();
+    let cache = ctx.cache;
     check_may_sign(ctx, id)?;
     let signer = cache.get_or_load(&result.digest.to_string(), || {
         let log_row = log::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a counted poll without a log"))?;
@@ -97,7 +98,8 @@ pub(crate) fn participant_numbers(ctx: &mut Context<'_>, id: &str) -> Result<Has
 }
 
 fn load_participants(ctx: &mut Context<'_>, poll: &Poll) -> Result<MaskedRoll> {
-    let (community, id) = (&poll.row.community_id, &poll.row.id);
+    let community = &poll.row.community_id;
+    let id = &poll.row.id;
     let list = voter::find_voter_list(ctx.conn, id)?.ok_or(Fault::Impossible("a counted poll without voters"))?;
     let numbers = participant_numbers(ctx, id)?;
     let mut roll = rolls::open_part(ctx, community, &list.roll_version_id, &poll.extent)?.masked;

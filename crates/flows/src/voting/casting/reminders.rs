@@ -101,7 +101,8 @@ pub fn remind_stair(
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
     ctx.sms.check_sends_notices()?;
-    let (id, now) = (&poll.row.id, ctx.now);
+    let id = &poll.row.id;
+    let now = ctx.now;
     let mut voters = voter::list_by_stair(ctx.conn, id, &building, &stair)?;
     if voters.is_empty() {
         return Err(Error::NotFound);

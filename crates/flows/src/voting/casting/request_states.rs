@@ -124,13 +124,15 @@ pub(crate) fn find_promised_delivery(ctx: &mut Context<'_>, access: &CommunityAc
 
 /// The name of a canvasser who has this voter's door on their phone.
 fn find_canvasser(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Option<String>> {
-    let (community, id) = (poll.row.community_id.as_str(), poll.row.id.as_str());
+    let community = poll.row.community_id.as_str();
+    let id = poll.row.id.as_str();
     let voter = voter::by_number(ctx.conn, id, number)?.ok_or(Fault::Impossible("a request of nobody"))?;
     let needs_appointment = poll_staff::assigned_roles(ctx.conn, community, id)?.contains(&Role::Canvasser);
     let appointments = poll_staff::page(ctx.conn, id, ("", ""), i64::MAX)?;
     let is_appointed =
         |account: &str| appointments.iter().any(|(row, _)| row.role == Role::Canvasser && row.account_id == account);
-    let (mut names, mut buildings) = (Vec::new(), Vec::new());
+    let mut names = Vec::new();
+    let mut buildings = Vec::new();
     for person in membership::page(ctx.conn, community, ("", ""), i64::MAX)? {
         if person.membership.role == Role::Canvasser && (!needs_appointment || is_appointed(&person.membership.account_id)) {
             buildings.extend(staff::parse_buildings(&person.membership.buildings)?);

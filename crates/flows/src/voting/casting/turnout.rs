@@ -102,7 +102,9 @@ pub fn daily_turnout(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &str
     let first_day = local_date(leaf_time(&crate::voting::log::leaf(ctx, poll, 0)?)?)?;
     let last_day = local_date(log_row.closed_at.unwrap_or(ctx.now))?.max(first_day);
     let vote_times = first_vote_times(ctx, poll, log_row.size)?;
-    let (mut total, mut added_by_day, mut after) = (Turnout::default(), HashMap::<Date, Turnout>::new(), 0);
+    let mut total = Turnout::default();
+    let mut added_by_day = HashMap::<Date, Turnout>::new();
+    let mut after = 0;
     loop {
         let voters = voter::summaries(ctx.conn, poll, after, BATCH_SIZE)?;
         let Some(last_voter) = voters.last() else { break };
@@ -130,7 +132,8 @@ fn leaf_time(leaf: &Leaf) -> Result<Millis, Fault> {
 
 /// Maps each credential to the time of its first vote that was not voided. Reads the first `size` leaves of the log.
 fn first_vote_times(ctx: &mut Context<'_>, poll: &str, size: i64) -> Result<HashMap<String, Millis>> {
-    let (mut votes, mut from) = (BTreeMap::new(), 0);
+    let mut votes = BTreeMap::new();
+    let mut from = 0;
     while from < size {
         let to = from.saturating_add(BATCH_SIZE).min(size);
         for row in log::leaves(ctx.conn, poll, from..to)? {

@@ -162,7 +162,8 @@ pub(super) fn write<F: Read + Write + Seek>(
 ) -> Result<(OutputFiles<F>, Option<String>)> {
     let OutputFiles { people, area, record } = files;
     let [mut people, mut area] = write_archives(ctx, inputs, [people, area])?;
-    let (source, opened) = (&inputs.source, &inputs.source.parsed_opening);
+    let source = &inputs.source;
+    let opened = &inputs.source.parsed_opening;
     let mut writer = RecordWriter::new(BufWriter::new(record));
     // Older results keep the old README, because a record must not change after its digest is published.
     let uses_revised_readme = count::outcome(ctx.conn, source.id())?.is_none_or(|outcome| outcome.revised_readme);

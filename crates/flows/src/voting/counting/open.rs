@@ -44,7 +44,8 @@ where
         let bytes = to_canonical(result).or_corrupt("results.people")?;
         String::from_utf8(bytes).or_corrupt("results.people")
     });
-    let (people, area) = (people?, area?);
+    let people = people?;
+    let area = area?;
     let closing = Some(build_closing(ctx, &row)?);
     let source = RecordSource::load(ctx, poll, size)?;
     let sheet = Some(row.sheet.clone());

@@ -52,7 +52,8 @@ pub(super) fn load_progress(ctx: &mut Context<'_>, poll: &Poll) -> Result<Progre
         Some(ceremony) => (ceremony.ceremony.threshold, ceremony.seats),
         None => (None, Vec::new()),
     };
-    let (signatures, shares) = (count::signatures(ctx.conn, id)?, count::shares(ctx.conn, id)?);
+    let signatures = count::signatures(ctx.conn, id)?;
+    let shares = count::shares(ctx.conn, id)?;
     let submitted_at = |given: &[SubmissionRow], number| given.iter().find(|given| given.place == number).map(|given| given.at);
     let trustees = seats.into_iter().map(|trustee| TrusteeProgress {
         number: trustee.place,

@@ -78,7 +78,8 @@ impl RecordSource {
         mut f: impl FnMut(&[(u64, String)]) -> Result<()>,
     ) -> Result<()> {
         let size = u64::try_from(self.history.leaf_hashes.len()).unwrap_or(u64::MAX);
-        let (mut after, mut count) = (-1, 0_usize);
+        let mut after = -1;
+        let mut count = 0_usize;
         loop {
             let page = ballot::page(ctx.conn, self.id(), after, BALLOT_BATCH_SIZE)?;
             let Some((last, _)) = page.last() else { break };

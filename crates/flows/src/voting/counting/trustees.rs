@@ -120,7 +120,8 @@ impl Submission {
 
     /// Builds an error that names the trustee and describes the problem.
     fn submission_error(&self, pointer: &str, code: &'static str, [chinese, english]: Text<&str>) -> Error {
-        let (place, name) = (self.trustee.place, &self.trustee.name);
+        let place = self.trustee.place;
+        let name = &self.trustee.name;
         let messages = [
             format!("第 {place} 位受托人{name}交来的材料不对：{chinese}"),
             format!("what trustee {place}, {name}, handed in is not right: {english}"),

@@ -97,7 +97,8 @@ fn group_by_voter<T>(rows: Vec<T>, number: impl Fn(&T) -> i64) -> HashMap<i64, V
 /// Adds slips, visits and names to a page of voters. The page must be in the order of the roll.
 fn load_households(ctx: &mut Context<'_>, poll: &Poll, page: Vec<SlipSummary>) -> Result<Vec<Household>> {
     let (Some(first), Some(last)) = (page.first(), page.last()) else { return Ok(Vec::new()) };
-    let (id, numbers) = (&poll.row.id, (first.number, last.number));
+    let id = &poll.row.id;
+    let numbers = (first.number, last.number);
     let visits = visit::list_in_range(ctx.conn, id, numbers)?;
     let deliverers = page.iter().filter_map(SlipSummary::delivery).map(|record| record.row.handed_by.as_str());
     let account_ids: BTreeSet<&str> = visits.iter().map(|row| row.visited_by.as_str()).chain(deliverers).collect();

@@ -44,14 +44,16 @@ fn load_paper_handouts(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<i64
 /// are excluded, because they clearly had their slip. Before the count they are included, because otherwise the number would tell
 /// staff who has voted.
 pub(crate) fn count_unreached_voters(ctx: &mut Context<'_>, poll: &Poll, buildings: Option<&[String]>) -> Result<usize> {
-    let (id, notices) = (poll.row.id.as_str(), DeliveryNotices::read(ctx, poll)?);
+    let id = poll.row.id.as_str();
+    let notices = DeliveryNotices::read(ctx, poll)?;
     let is_wanted = |voter: &VoterSummary| buildings.is_none_or(|names| names.contains(&voter.building));
     let is_notified = |voter: &VoterSummary| {
         let unit = UnitAddress { building: voter.building.clone(), stair: voter.stair.clone(), room: voter.room.clone() };
         notices.posted_since(&unit).is_some()
     };
     if poll.phase() >= Phase::Counted {
-        let (voted, voters) = (participants::participant_numbers(ctx, id)?, unreached::list(ctx.conn, id)?);
+        let voted = participants::participant_numbers(ctx, id)?;
+        let voters = unreached::list(ctx.conn, id)?;
         return Ok(voters
             .iter()
             .filter(|voter| is_wanted(voter) && !is_notified(voter) && !voted.contains(&voter.number))
@@ -81,7 +83,8 @@ pub fn mark_served(ctx: &mut Context<'_>, poll: &Poll, slips: &mut [SlipSummary]
 /// Reads the register. The access is logged, because it shows names and signatures.
 pub fn read(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, filter: Filter<'_>) -> Result<Vec<RegisterRow>> {
     let households = super::list(ctx, access, poll, filter)?;
-    let (notices, rule) = (DeliveryNotices::read(ctx, poll)?, photos::read_rule(ctx, poll)?);
+    let notices = DeliveryNotices::read(ctx, poll)?;
+    let rule = photos::read_rule(ctx, poll)?;
     let papers = load_paper_handouts(ctx, poll)?;
     let accounts: BTreeSet<&str> = papers.values().map(|(_, account)| account.as_str()).collect();
     let names: HashMap<String, String> = account::names(ctx.conn, &Vec::from_iter(accounts))?.into_iter().collect();

@@ -29,7 +29,8 @@ pub struct DeliveryNotices(HashMap<String, Option<Millis>>);
 impl DeliveryNotices {
     /// Reads the poll's delivery notices and collects the flats that they list.
     pub fn read(ctx: &mut Context<'_>, poll: &Poll) -> Result<Self> {
-        let (mut flats, mut after) = (HashMap::<String, Option<Millis>>::new(), String::new());
+        let mut flats = HashMap::<String, Option<Millis>>::new();
+        let mut after = String::new();
         loop {
             let page = notices::page(ctx, poll, &after, 100)?;
             let Some(last) = page.last() else { return Ok(Self(flats)) };
@@ -78,7 +79,8 @@ fn part_text(notice: &Notice, part: Part) -> &str {
 /// Drafts the delivery notice. It lists flats, without names and without the reasons why they were not reached.
 pub fn draft_notice(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, host: &str) -> Result<Notice> {
     slips::check_can_issue_slips(poll)?;
-    let (households, index) = (super::list(ctx, access, poll, Filter::default())?, DeliveryNotices::read(ctx, poll)?);
+    let households = super::list(ctx, access, poll, Filter::default())?;
+    let index = DeliveryNotices::read(ctx, poll)?;
     let mut remaining = MAX_FLAT_LIST_LEN;
     let fits = |flat: &String| {
         remaining = remaining.saturating_sub(flat.chars().count()).saturating_sub(1);
@@ -105,6 +107,7 @@ pub fn draft_notice(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll
             _ => continue,
         };
     }
-    let (version, change) = (draft.row.version, DraftUpdate { window: draft.text.window, parts, places: draft.places.clone() });
+    let version = draft.row.version;
+    let change = DraftUpdate { window: draft.text.window, parts, places: draft.places.clone() };
     notices::update(ctx, access, draft, version, change)
 }

@@ -49,7 +49,8 @@ impl Recipient {
 
     fn seal(&self, ctx: &mut Context<'_>, visit: &str) -> Result<String> {
         let line = |field, text: &Option<String>| text.as_ref().map(|text| fields::line(field, text, MAX_NAME_LEN)).transpose();
-        let (name, relation) = (line("recipient/name", &self.name)?, line("recipient/relation", &self.relation)?);
+        let name = line("recipient/name", &self.name)?;
+        let relation = line("recipient/relation", &self.relation)?;
         if let Some(path) = &self.signature {
             check_signature("recipient/signature", path)?;
             room::check_disk(ctx, path.len())?;
@@ -121,7 +122,9 @@ pub fn record(
     photo: Option<&SanitisedFile>,
 ) -> Result<Household> {
     report.check()?;
-    let (id, number, account_id) = (&poll.row.id, report.number, &access.caller().account);
+    let id = &poll.row.id;
+    let number = report.number;
+    let account_id = &access.caller().account;
     let household = load(ctx, access, poll, number)?;
     if let Some(existing) = rows::by_id(ctx.conn, &report.id)? {
         let is_same_visit = (&existing.poll_id, existing.number, &existing.visited_by) == (id, number, account_id);

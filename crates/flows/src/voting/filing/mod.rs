@@ -148,10 +148,10 @@ pub fn read_minutes(ctx: &mut Context<'_>, poll: &Poll) -> Result<Minutes> {
 
 /// Stores the minutes. Earlier versions are kept.
 pub fn write_minutes(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, new: &Minutes) -> Result<()> {
-    let (host, recorder) =
-        (fields::line("host", &new.host, fields::MAX_NAME_LEN), fields::line("recorder", &new.recorder, fields::MAX_NAME_LEN));
-    let (guests, remarks) =
-        (fields::text_or_empty("guests", &new.guests, 500), fields::text_or_empty("remarks", &new.remarks, 4_000));
+    let host = fields::line("host", &new.host, fields::MAX_NAME_LEN);
+    let recorder = fields::line("recorder", &new.recorder, fields::MAX_NAME_LEN);
+    let guests = fields::text_or_empty("guests", &new.guests, 500);
+    let remarks = fields::text_or_empty("remarks", &new.remarks, 4_000);
     fields::accept_all!(host, recorder, guests, remarks);
     memos::add(ctx, access, poll, &Minutes { host, recorder, guests, remarks })
 }

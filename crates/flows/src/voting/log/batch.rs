@@ -53,8 +53,10 @@ impl Batch {
 
     /// Records that a ballot was appended. Returns whether its voter had not taken part before.
     pub(super) fn add_ballot(&mut self, credential: &Encoding, digest: &Digest, index: u64) -> Result<bool> {
-        let (idx, key) = (to_i64(index)?, credential.to_string());
-        let (poll_id, credential) = (self.poll.clone(), key.clone());
+        let idx = to_i64(index)?;
+        let key = credential.to_string();
+        let poll_id = self.poll.clone();
+        let credential = key.clone();
         let new_entry = || (Participation { poll_id, credential, ballots: 0, ballot_idx: None, paper_idx: None }, false);
         let (row, _) = self.voters.entry(key).or_insert_with(new_entry);
         let is_new = !row.took_part();

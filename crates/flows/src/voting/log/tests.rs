@@ -155,7 +155,8 @@ fn the_log_of_the_database_is_replayed_without_faults() {
     let history = replay.finish();
     assert_eq!(history.faults, []);
     let fates: Vec<(u64, Fate)> = history.ballots.iter().map(|ballot| (ballot.index, ballot.fate)).collect();
-    let (counts, paper) = (Fate::Counts, Fate::Paper(6));
+    let counts = Fate::Counts;
+    let paper = Fate::Paper(6);
     assert_eq!(fates, [(1, Fate::Replaced(4)), (2, Fate::Void(3)), (4, counts), (5, paper), (8, counts)]);
 }
 
@@ -190,7 +191,8 @@ fn ballots_of_one_batch_are_decided_one_after_another() {
     fixture.append(Entry::Paper { credential: credential(9) }).unwrap();
     let batch = [(0, "a"), (0, "b"), (0, "c"), (1, "d"), (9, "e"), (1, "d"), (1, "f"), (2, "g")];
     let voted = Err(Refusal::VotedAlready);
-    let (paper, twice) = (Err(Refusal::VotedOnPaper), Err(Refusal::BallotLogged));
+    let paper = Err(Refusal::VotedOnPaper);
+    let twice = Err(Refusal::BallotLogged);
     assert_eq!(fixture.cast_all(&batch).unwrap(), [Ok(1), Ok(3), voted, Ok(4), paper, twice, Ok(5), Ok(6)]);
     // Over the end of a tile, which keeps the root of its leaves.
     let names: Vec<String> = (0..600).map(|n| format!("ballot {n}")).collect();

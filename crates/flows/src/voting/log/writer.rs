@@ -78,7 +78,8 @@ impl Writer {
     }
 
     fn new(row: Log) -> Result<Self> {
-        let (tree, stage) = (parse_tree(&row)?, parse_stage(&row)?);
+        let tree = parse_tree(&row)?;
+        let stage = parse_stage(&row)?;
         Ok(Self { row, stage, tree })
     }
 
@@ -111,7 +112,8 @@ impl Writer {
     pub(crate) fn cast_all(ctx: &mut Context<'_>, logs: &mut [(Self, Vec<CheckedBallot<'_>>)]) -> Result<Vec<CastResults>> {
         let list_keys = |casts: &[CheckedBallot<'_>]| casts.iter().map(|cast| (cast.credential, cast.digest)).collect();
         let polls: Vec<_> = logs.iter().map(|(writer, casts)| (writer.row.poll_id.as_str(), list_keys(casts))).collect();
-        let (batches, mut rows) = (Batch::read_all(ctx, &polls)?, BallotRows::default());
+        let batches = Batch::read_all(ctx, &polls)?;
+        let mut rows = BallotRows::default();
         let results = logs.iter_mut().zip(batches).map(|((writer, casts), batch)| writer.cast(ctx, casts, batch, &mut rows));
         let results = results.collect::<Result<_>>()?;
         log::add_ballots(ctx.conn, &rows)?;
@@ -126,8 +128,11 @@ impl Writer {
         mut batch: Batch,
         rows: &mut BallotRows,
     ) -> Result<CastResults> {
-        let (poll, first) = (self.row.poll_id.clone(), self.tree.size());
-        let (mut results, mut people, mut area) = (Vec::with_capacity(casts.len()), 0_i64, 0_i64);
+        let poll = self.row.poll_id.clone();
+        let first = self.tree.size();
+        let mut results = Vec::with_capacity(casts.len());
+        let mut people = 0_i64;
+        let mut area = 0_i64;
         for cast in casts {
             if let Some(index) = batch.leaf_index(&cast.digest)?.filter(|index| *index < first) {
                 results.push(Ok(super::leaf(ctx, &poll, to_i64(index)?)?));
@@ -154,7 +159,8 @@ impl Writer {
             results.push(Ok(appended.leaf));
         }
         rows.participations.extend(batch.save_known_voters(ctx.conn, first)?);
-        let (size, last_at) = (to_i64(self.tree.size())?, to_i64(self.stage.time)?);
+        let size = to_i64(self.tree.size())?;
+        let last_at = to_i64(self.stage.time)?;
         rows.growths.push(Growth { poll_id: poll, size, parts: self.format_parts(), last_at, people, area });
         Ok(results)
     }
@@ -228,7 +234,8 @@ impl Writer {
     }
 
     fn record_void(&self, ctx: &mut Context<'_>, voided_index: u64, index: u64) -> Result<()> {
-        let (poll, idx) = (&self.row.poll_id, to_i64(voided_index)?);
+        let poll = &self.row.poll_id;
+        let idx = to_i64(voided_index)?;
         let (credential, _) =
             ballot::credential_and_void_idx(ctx.conn, poll, idx)?.ok_or(Fault::Impossible("a void of no ballot"))?;
         ballot::void(ctx.conn, poll, idx, to_i64(index)?)?;
@@ -291,7 +298,9 @@ pub fn dry_run(ctx: &mut Context<'_>, polls: &[(&str, Vec<BallotKey>)]) -> Resul
 }
 
 fn dry_run_in_log(ctx: &mut Context<'_>, row: &Log, ballot_keys: &[BallotKey], mut batch: Batch) -> Result<DryRun> {
-    let (poll, stage, now) = (row.poll_id.as_str(), parse_stage(row)?, to_u64(ctx.now)?);
+    let poll = row.poll_id.as_str();
+    let stage = parse_stage(row)?;
+    let now = to_u64(ctx.now)?;
     let check_ballot = |&(credential, sha256): &(Encoding, Digest)| -> Result<_> {
         if let Some(index) = batch.leaf_index(&sha256)? {
             return Ok(Ok(Some(super::leaf(ctx, poll, to_i64(index)?)?)));

@@ -89,7 +89,8 @@ pub struct Mandate {
 impl Mandate {
     fn read(ctx: &mut Context<'_>, poll: &Poll, row: Row) -> Result<Self> {
         let voter = voter::by_number(ctx.conn, &row.poll_id, row.number)?.ok_or(Fault::Impossible("a mandate of nobody"))?;
-        let (terms, folder) = (Terms::open(ctx, &row)?, folder_name(&row));
+        let terms = Terms::open(ctx, &row)?;
+        let folder = folder_name(&row);
         let scans = documents::list(ctx, poll, &folder)?;
         let state = match terms {
             _ if row.used_at.is_some() => MandateState::Used,

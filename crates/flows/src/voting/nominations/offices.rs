@@ -46,7 +46,8 @@ impl RollPerson {
     /// Only a member who was not found on the roll is matched by name.
     fn is_member(&self, ctx: &Context<'_>, community: &str, member: &Member) -> bool {
         let Some(holding) = &member.holding else { return name::is_same(&typed::name(&member.name), &self.name) };
-        let (unit, holder) = (&holding.unit, &holding.holder);
+        let unit = &holding.unit;
+        let holder = &holding.holder;
         holder.identity.as_ref() == Some(&self.holder)
             || ctx.vault.holder_key_by_name(community, [&unit.building, &unit.stair, &unit.room], &holder.name) == self.holder
     }

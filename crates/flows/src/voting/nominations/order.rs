@@ -35,7 +35,8 @@ pub(super) struct AcceptedCandidate {
 /// All accepted candidates, oldest nomination first, and the number of undecided nominations.
 pub(super) fn accepted_candidates(ctx: &mut Context<'_>, poll: &Poll) -> Result<(Vec<AcceptedCandidate>, u32)> {
     let today = circumstances_without_offices(ctx, poll, true)?.today;
-    let (mut candidates, mut undecided) = (Vec::new(), 0_u32);
+    let mut candidates = Vec::new();
+    let mut undecided = 0_u32;
     for StoredNomination { row, content } in load_all(ctx, poll)? {
         let Some(content) = content else { continue };
         if content.nomination.is_undecided() {
@@ -86,7 +87,8 @@ fn build_entrants(accepted: &[AcceptedCandidate]) -> Vec<Entrant> {
     };
     let text = |entry: &AcceptedCandidate| {
         // Use the building from the form. The published building can change when a candidate with the same name withdraws.
-        let (name, building) = (&entry.form.name, entry.form.building());
+        let name = &entry.form.name;
+        let building = entry.form.building();
         if is_ambiguous(entry, |form| (&form.name, form.building())) {
             format!("{name}（{building} {}）", entry.number)
         } else if is_ambiguous(entry, |form| (&form.name, "")) {

@@ -127,7 +127,8 @@ pub fn review(
     }
     // The lock has refused every nominee already.
     content.nomination = content.nomination.review(review, &[], poll.phase()).map_err(convert_refusal)?;
-    let (previous_status, phone) = (stored.row.standing, content.phone.clone());
+    let previous_status = stored.row.standing;
+    let phone = content.phone.clone();
     stored.save_content(ctx, content)?;
     let decision = match stored.row.standing {
         status if status == previous_status => None,

@@ -56,7 +56,8 @@ impl RequiredNotice {
 
 /// Lists the notices that the poll needs in its current and earlier phases, ordered by phase.
 pub(crate) fn list_required_notices(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<RequiredNotice>> {
-    let (notices, current) = (page(ctx, poll, "", i64::MAX)?, current_publication(poll));
+    let notices = page(ctx, poll, "", i64::MAX)?;
+    let current = current_publication(poll);
     let mut required = Vec::new();
     for (kind, phase) in list_due_notices(ctx, poll)? {
         // A republished list needs a new notice.

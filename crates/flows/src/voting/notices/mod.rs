@@ -77,7 +77,8 @@ impl Notice {
 
     /// The mark that it gets if this account freezes it.
     fn decide_mark(&self, ctx: &mut Context<'_>, account: &str) -> Result<Option<Enterer>> {
-        let (estate, origin) = (self.load_estate(ctx)?, poll_origin::get(ctx.conn, &self.row.poll_id)?);
+        let estate = self.load_estate(ctx)?;
+        let origin = poll_origin::get(ctx.conn, &self.row.poll_id)?;
         for body in list_signers(&self.text, &estate.name) {
             let poll_mark = origin.relayed_by.filter(|_| body == Body::from(origin.convener));
             if let Some(mark) = relay::find_in_poll(ctx, &estate.id, account, body)?.or(poll_mark) {
@@ -94,7 +95,8 @@ impl Notice {
 
     /// Its text for printing, with the mark behind the signature.
     pub fn to_marked_text(&self, ctx: &mut Context<'_>) -> Result<notice::Notice> {
-        let (mut text, remark) = (self.text.clone(), Enterer::remark(self.find_mark(ctx)?));
+        let mut text = self.text.clone();
+        let remark = Enterer::remark(self.find_mark(ctx)?);
         for part in text.parts.iter_mut().filter(|part| part.part == notice::Part::Signature) {
             part.text.push_str(&remark);
         }

@@ -237,7 +237,8 @@ pub fn discard(ctx: &mut Context<'_>, access: &CommunityAccess, notice: &Notice,
 
 /// Validates a draft. Returns its text with the poll's current digests, and all problems that prevent freezing it.
 fn validate(ctx: &mut Context<'_>, poll: &Poll, notice: &Notice) -> Result<(notice::Notice, Vec<InvalidField>)> {
-    let (kind, mut text) = (notice.text.kind, notice.text.clone());
+    let kind = notice.text.kind;
+    let mut text = notice.text.clone();
     let (digests, window) = with_poll_facts(ctx, poll, text.corrects, "", |facts| (names(kind, facts), window(kind, facts)))?;
     let mut errors = Vec::new();
     match digests {
@@ -307,7 +308,8 @@ pub fn freeze(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, noti
     }
     let relayed_by = notice.decide_mark(ctx, &access.caller().account)?;
     let row = rows::Notice { text: String::from_utf8(bytes).or_corrupt("notices.text")?, relayed_by, ..notice.row };
-    let (now, account_id) = (ctx.now, access.caller().account.clone());
+    let now = ctx.now;
+    let account_id = access.caller().account.clone();
     if !rows::freeze(ctx.conn, &row, &digest, now, &account_id)? {
         return Err(Refusal::Stale.into());
     }

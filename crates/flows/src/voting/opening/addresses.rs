@@ -24,7 +24,8 @@ impl Cached for VotersByUnit {
 pub(crate) fn list_voters_of_unit(ctx: &mut Context<'_>, poll: &str, unit: &UnitAddress) -> Result<Vec<i64>> {
     let Some(list) = voter::find_voter_list(ctx.conn, poll)? else { return Ok(Vec::new()) };
     // After a restore, a poll can be frozen once more.
-    let (cache, name) = (ctx.cache, format!("{poll} {}", list.frozen_at));
+    let cache = ctx.cache;
+    let name = format!("{poll} {}", list.frozen_at);
     let voters = cache.get_or_load(&name, || load_voters_by_unit(ctx, poll))?;
     Ok(voters.0.get(unit).cloned().unwrap_or_default())
 }

@@ -81,7 +81,8 @@ pub(crate) fn save_delivery(
     handed_by: String,
     at: Millis,
 ) -> Result<Delivery> {
-    let (id, caller_id) = (slip.poll_id.as_str(), &access.caller().account);
+    let id = slip.poll_id.as_str();
+    let caller_id = &access.caller().account;
     // A delivery made before the slip was voided can still be recorded, because the record shows who has handled the slip.
     if slip.void_at.is_some_and(|void_at| at >= void_at) {
         return Err(Refusal::SlipVoid.into());

@@ -235,7 +235,8 @@ fn build_election(id: &str, package: &Agenda, trustees: &str, opening: &Opening)
 
 /// Builds the error for an invalid `extend_until`. The message states the latest end that the rules allow.
 fn extension_error(poll: &Poll, package: &Agenda) -> Error {
-    let (ends, max_days) = (poll.course.ends(), poll.rules.rules().extension.value.days(package.has_election()));
+    let ends = poll.course.ends();
+    let max_days = poll.rules.rules().extension.value.days(package.has_election());
     let explanation = match ends.zip(max_days) {
         Some((ends, days)) => polls::explain_latest_end(poll, ends, ends.saturating_add(i64::from(days).saturating_mul(DAY_MS))),
         None => Explanation {
@@ -261,8 +262,8 @@ fn check(
     roll: &rolls::StoredRoll,
 ) -> Result<()> {
     let areas: Vec<u64> = roll.masked.voters.iter().map(|voter| voter.area).collect();
-    let (people, area) =
-        (parse_credential_list(&files.people, "openings.people")?, parse_credential_list(&files.area, "openings.area")?);
+    let people = parse_credential_list(&files.people, "openings.people")?;
+    let area = parse_credential_list(&files.area, "openings.area")?;
     let faults = opening.faults(&Materials {
         election,
         trustees: Digest::of(row.trustees.as_bytes()),

@@ -72,7 +72,8 @@ pub(super) fn notify_slip_voided(
     if slip.sent.is_none() {
         return Ok(());
     }
-    let (poll, number) = (slip.poll_id.as_str(), slip.number);
+    let poll = slip.poll_id.as_str();
+    let number = slip.number;
     let mut last = None;
     for sent_slip in slip::list_by_voter(ctx.conn, poll, number)?.into_iter().filter(|slip| slip.sent.is_some()) {
         let cancelled = match &sent_slip.message {

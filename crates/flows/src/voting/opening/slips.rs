@@ -76,7 +76,8 @@ pub(super) fn issue(
     let (serial, sent) = loop {
         let serial = Serial::random(ctx.rng);
         let text = serial.to_string();
-        let (digest, sent) = (digest(ctx, poll, &text), (channel == SlipChannel::Sent).then(|| sms_lookup_digest(ctx, &text)));
+        let digest = digest(ctx, poll, &text);
+        let sent = (channel == SlipChannel::Sent).then(|| sms_lookup_digest(ctx, &text));
         let is_taken = match &sent {
             Some(sent) => slip::by_sms_digest(ctx.conn, sent)?.is_some(),
             None => false,

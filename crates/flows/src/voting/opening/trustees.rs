@@ -126,7 +126,8 @@ pub fn appoint(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, inp
     if existing.is_some_and(|existing| existing.messages > 0) && !input.restart {
         return Err(Refusal::TrusteesBegan.into());
     }
-    let (singles, members) = (validate_names("singles", &input.single_key_holders)?, validate_names("members", &input.members)?);
+    let singles = validate_names("singles", &input.single_key_holders)?;
+    let members = validate_names("members", &input.members)?;
     if singles.is_empty() && members.is_empty() {
         return Err(Refusal::Field { field: "singles", reason: FieldFault::Empty }.into());
     }
@@ -318,7 +319,8 @@ fn message_error(seat: &TrusteeRow, fault: CeremonyFault) -> Error {
             ("share", ["得出的钥匙与公开的系数不符", "the key does not follow from the public coefficients"])
         }
     };
-    let (place, name) = (seat.place, &seat.name);
+    let place = seat.place;
+    let name = &seat.name;
     let messages = [
         format!("第 {place} 位受托人{name}的材料不对：{chinese}"),
         format!("the message of trustee {place}, {name}, is not right: {english}"),

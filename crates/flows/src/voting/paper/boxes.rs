@@ -39,7 +39,8 @@ pub fn record(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll, new:
     if !(Phase::Closed..Phase::Filed).contains(&poll.phase()) {
         return Err(wrong_phase_error(poll));
     }
-    let (place, boxes) = (fields::line("place", &new.place, 100), fields::line("boxes", &new.boxes, 200));
+    let place = fields::line("place", &new.place, 100);
+    let boxes = fields::line("boxes", &new.boxes, 200);
     let validate_remark = if new.seals_intact { fields::text_or_empty } else { fields::text };
     let remark = validate_remark("remark", &new.remark, 1_000);
     fields::accept_all!(place, boxes, remark);

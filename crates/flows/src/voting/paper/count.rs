@@ -238,7 +238,8 @@ fn add_difference_hint(mut error: InvalidField, fault: &PaperFault, questions: &
     let Some((expected, entered)) = expected.zip(entered).filter(|(expected, entered)| expected != entered) else { return error };
     let [expected_area, entered_area, difference] =
         [expected.area, entered.area, expected.area.abs_diff(entered.area)].map(SquareMetres);
-    let (papers, people) = (expected.people, entered.people);
+    let papers = expected.people;
+    let people = entered.people;
     let [chinese, english] = &error.messages;
     error.messages = [
         format!(
@@ -289,7 +290,8 @@ fn check_proxy_authority(items: &[AgendaItem], uncovered_weights: &[Weight], que
     let min_blank_weights =
         items.iter().zip(uncovered_weights).flat_map(|(item, min_blank)| std::iter::repeat_n(*min_blank, count_questions(item)));
     let fault = |(index, (min, totals)): (usize, (Weight, &QuestionTotals))| {
-        let (people, area) = (min.people, SquareMetres(min.area));
+        let people = min.people;
+        let area = SquareMetres(min.area);
         let messages = [
             format!("有 {people} 张代投的票（共 {area} ㎡）没有这一项的授权，应计为空白"),
             format!("{people} papers of proxies ({area} m²) have no authority for this item and count as blank"),

@@ -91,7 +91,8 @@ pub fn enter_form_line(
     serial_text: &str,
     (condition, received_at): (EnvelopeVerdict, Millis),
 ) -> Result<EntryOutcome> {
-    let (caller, id) = (check_teller(ctx, access, poll)?, poll.row.id.as_str());
+    let caller = check_teller(ctx, access, poll)?;
+    let id = poll.row.id.as_str();
     if poll.phase() != Phase::Open && envelope_deadline(ctx, poll)?.is_none_or(|until| ctx.now >= until) {
         return Err(Refusal::EntriesEnded.into());
     }

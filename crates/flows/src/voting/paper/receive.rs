@@ -200,7 +200,8 @@ pub(super) fn record_return(
     if reason.is_none() {
         casting::notify_voters(ctx, access.community(), &[&voter], Kind::PaperReceived)?;
     }
-    let (status, reason_code) = (PaperStatus::from_reason(reason).as_str(), reason.map_or("", InvalidReason::as_str));
+    let status = PaperStatus::from_reason(reason).as_str();
+    let reason_code = reason.map_or("", InvalidReason::as_str);
     let details = [("voter", number.into()), ("fate", status.into()), ("because", reason_code.into())];
     audit::record_in_community(ctx, access, Action::PaperReturned, id, &details)?;
     Ok(ReceivedPaper { number, unit: opening::to_address(&voter), verdict })

@@ -51,8 +51,9 @@ fn count_by_state(rows: &[paper::Paper]) -> (Serials, BTreeMap<String, u64>) {
         u64::try_from(rows.iter().filter(|row| predicate(row)).count()).unwrap_or(u64::MAX)
     };
     let count_with_status = |status: PaperStatus| count(&|row| row.fate == Some(status));
-    let (printed, issued, returned) =
-        (count(&|_| true), count(&|row| row.number.is_some()), count(&|row| row.returned_at.is_some()));
+    let printed = count(&|_| true);
+    let issued = count(&|row| row.number.is_some());
+    let returned = count(&|row| row.returned_at.is_some());
     let serials = Serials {
         printed,
         issued,

@@ -61,7 +61,8 @@ impl NewItem {
     fn into_item(self, vote: CommitteeVote) -> AgendaItem {
         match self {
             Self::Committee { title, text, scope, seats, alternates } => {
-                let (title, text) = (clean_line(&title), clean_document(&text));
+                let title = clean_line(&title);
+                let text = clean_document(&text);
                 AgendaItem::Committee(CommitteeItem { title, text, scope, seats, alternates, vote, candidates: Vec::new() })
             }
             Self::Matter(matter) => AgendaItem::Matter(AgendaMatter {
@@ -139,8 +140,10 @@ pub(crate) fn add_title_suffix(title: &str, suffix: &str) -> String {
 pub fn create(ctx: &mut Context<'_>, access: &CommunityAccess, content: PollContent, last: Option<&Poll>) -> Result<Poll> {
     let community = communities::get(ctx, access)?;
     let last_rules = last.map(|last| last.row.rules.as_str());
-    let (rules, convener) = (estate_rules::load_starting_rules(ctx, &community, last_rules)?.text, content.convener);
-    let (row, petition) = (new_poll_row(ctx, community.id.clone(), rules)?, content.petition.clone());
+    let rules = estate_rules::load_starting_rules(ctx, &community, last_rules)?.text;
+    let convener = content.convener;
+    let row = new_poll_row(ctx, community.id.clone(), rules)?;
+    let petition = content.petition.clone();
     let mut poll = Poll::from_row(row)?;
     set_content(ctx, access, &mut poll, content)?;
     poll::add(ctx.conn, &poll.row)?;

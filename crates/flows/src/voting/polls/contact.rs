@@ -43,8 +43,10 @@ impl Contact {
     }
 
     fn validate(self) -> Result<Self> {
-        let (phone, name) = (validate_phone(&self.phone), fields::line("name", &self.name, MAX_NAME_OR_PHONE_LEN));
-        let (place, boxes) = (fields::line("place", &self.place, MAX_LINE_LEN), validate_box_places(&self.boxes));
+        let phone = validate_phone(&self.phone);
+        let name = fields::line("name", &self.name, MAX_NAME_OR_PHONE_LEN);
+        let place = fields::line("place", &self.place, MAX_LINE_LEN);
+        let boxes = validate_box_places(&self.boxes);
         let hours = self.hours.map(|hours| fields::line("hours", &hours, MAX_LINE_LEN)).transpose();
         fields::accept_all!(phone, name, place, hours, boxes);
         Ok(Self { name, phone, place, hours, boxes })

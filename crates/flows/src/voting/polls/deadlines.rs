@@ -26,7 +26,8 @@ pub fn retention_deadlines(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
     }
     let Some(ended_at) = poll_step::ended_at(ctx.conn, &poll.row.id)? else { return Ok(None) };
     let years = poll.rules.rules().retention_years.value;
-    let (record, mut erasure) = (add_days(ended_at, RECORD_PUBLIC_DAYS), add_years(ended_at, years.after_result.into()));
+    let record = add_days(ended_at, RECORD_PUBLIC_DAYS);
+    let mut erasure = add_years(ended_at, years.after_result.into());
     let mut candidates = record;
     if poll.election().is_some() && poll.phase() != Phase::Cancelled {
         candidates = add_years(ended_at, MAX_TERM_YEARS);

@@ -89,7 +89,8 @@ fn missing_year_for_new_polls(conn: &mut Connection, now: Millis, table: Option<
 fn first_missing_year(rules: &RuleSet, now: Millis, until: Millis) -> Option<i16> {
     let calendar = &rules.rules().calendar.value;
     let year = |at: Millis| calendar.date_at(at).ok().map(jiff::civil::Date::year);
-    let (first, last) = (year(now)?, year(until.saturating_add(LOOKAHEAD_MS))?);
+    let first = year(now)?;
+    let last = year(until.saturating_add(LOOKAHEAD_MS))?;
     (first..=last).find(|year| !calendar.years.contains(year))
 }
 

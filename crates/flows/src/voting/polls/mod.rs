@@ -165,7 +165,8 @@ impl Poll {
 
     /// Builds a poll from its row, loading related data from other tables.
     pub fn read(ctx: &mut Context<'_>, row: Row) -> Result<Self> {
-        let (revote_of, contact) = (revotes::tied_poll(ctx.conn, &row.id)?, contact::find(ctx, &row.id)?);
+        let revote_of = revotes::tied_poll(ctx.conn, &row.id)?;
+        let contact = contact::find(ctx, &row.id)?;
         let struck = strikes::list_removed_candidates(ctx, &row.id)?;
         let mut poll = Self { revote_of, contact, removed_candidates: struck, ..Self::from_row(row)? };
         poll.origin = poll_origin::get(ctx.conn, &poll.row.id)?;
@@ -499,7 +500,8 @@ fn record_step(
     reason: Option<String>,
     override_reason: Option<String>,
 ) -> Result<()> {
-    let (phase, round) = (poll.phase(), i64::from(poll.course.version()));
+    let phase = poll.phase();
+    let round = i64::from(poll.course.version());
     let step = Step {
         poll_id: poll.row.id.clone(),
         seq: poll.row.next_step,

@@ -104,7 +104,8 @@ pub(crate) fn plan_first_assembly(ctx: &mut Context<'_>, community: &Community) 
     let Some(formed_date) = group_formation_date(community) else { return Ok(Vec::new()) };
     let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &community.rules)?)?;
     let plan = || -> Result<Vec<Stage>, CalendarFault> {
-        let (planner, today) = (Planner::new(rules.rules()), rules.rules().calendar.value.date_at(ctx.now)?);
+        let planner = Planner::new(rules.rules());
+        let today = rules.rules().calendar.value.date_at(ctx.now)?;
         if today > planner.group_limit(formed_date)? {
             Ok(Vec::new())
         } else {

@@ -91,7 +91,8 @@ pub fn explanation(poll: &Poll, refusal: CourseRefusal) -> Option<Explanation> {
             ]
         }
         CourseRefusal::ExtensionTooLong => {
-            let (ends, latest) = (poll.course.ends()?, poll.course.latest_end()?);
+            let ends = poll.course.ends()?;
+            let latest = poll.course.latest_end()?;
             return Some(explain_latest_end(poll, ends, latest));
         }
         _ => return None,

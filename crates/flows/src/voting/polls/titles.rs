@@ -12,7 +12,8 @@ pub(crate) fn find_free_title(ctx: &mut Context<'_>, community: &str, title: &st
     let mut rows = poll::page(ctx.conn, community, false, (Millis::MIN, ""), i64::MAX)?;
     // Owners have never seen a draft that was cancelled.
     rows.retain(|row| row.public_since.is_some() || row.state != Phase::Cancelled);
-    let (mut free, mut number) = (title.to_owned(), 1_u32);
+    let mut free = title.to_owned();
+    let mut number = 1_u32;
     while rows.iter().any(|row| row.title == free) {
         number = number.saturating_add(1);
         free = add_title_suffix(strip_number(title), &format!("（第{number}次）"));

@@ -69,7 +69,8 @@ struct UnresolvedTies {
 
 fn load_unresolved_ties(ctx: &mut Context<'_>, id: &str) -> Result<UnresolvedTies> {
     let certified = counting::certified_result(ctx, id)?;
-    let (mut entrants, mut ties) = (Vec::new(), Vec::new());
+    let mut entrants = Vec::new();
+    let mut ties = Vec::new();
     for election in ElectionResult::from_certificate(&certified.payload)? {
         for tie in election.ties() {
             let first = entrants.len();
@@ -96,7 +97,8 @@ fn resolve_ties(order: &[usize], unresolved_ties: &UnresolvedTies) -> Vec<TieRes
         let ranked = order.iter().filter(|entrant| tie.candidates.contains(entrant));
         let mut names = ranked.filter_map(|entrant| unresolved_ties.entrants.get(*entrant).cloned());
         let mut take_names = |count: u16| names.by_ref().take(usize::from(count)).collect();
-        let (seats, alternates) = (take_names(tie.seats), take_names(tie.alternates));
+        let seats = take_names(tie.seats);
+        let alternates = take_names(tie.alternates);
         TieResult { seats, alternates, unelected: names.collect() }
     };
     unresolved_ties.ties.iter().map(resolve_tie).collect()
@@ -107,7 +109,8 @@ fn load_state(ctx: &mut Context<'_>, row: Row) -> Result<TieDrawState> {
     let outcome = match row.seed.as_deref() {
         None => None,
         Some(seed) => {
-            let (order, open_ties) = (draw_order(seed, &announcement.entrants)?, load_unresolved_ties(ctx, &row.poll_id)?);
+            let order = draw_order(seed, &announcement.entrants)?;
+            let open_ties = load_unresolved_ties(ctx, &row.poll_id)?;
             let names = order.iter().filter_map(|entrant| announcement.entrants.get(*entrant).cloned()).collect();
             Some((names, resolve_ties(&order, &open_ties)))
         }

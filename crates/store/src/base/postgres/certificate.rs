@@ -48,7 +48,8 @@ fn element_content(element: &[u8]) -> Option<&[u8]> {
 }
 
 fn child_elements(element: &[u8]) -> Option<Vec<&[u8]>> {
-    let (mut remaining, mut elements) = (element_content(element)?, Vec::new());
+    let mut remaining = element_content(element)?;
+    let mut elements = Vec::new();
     while !remaining.is_empty() {
         let (_, rest) = split_element(remaining)?;
         elements.push(remaining.strip_suffix(rest)?);

@@ -73,7 +73,8 @@ pub(crate) fn connect(url: &str, statement_timeout: Option<Duration>) -> Result<
         if let Some(tunnel) = &link.0 {
             let session_query = format!("(SELECT {SESSION_ID_SQL} FROM pg_stat_activity WHERE pid = pg_backend_pid())");
             let session: String = diesel::select(sql::<Text>(&session_query)).get_result(&mut connection)?;
-            let (url, server) = (url.clone(), server.clone());
+            let url = url.clone();
+            let server = server.clone();
             tunnel.set_probe(move |elapsed| {
                 statement_timeout.is_none_or(|limit| elapsed < limit) && is_session_active(&url, &server, &session)
             });

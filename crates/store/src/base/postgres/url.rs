@@ -137,7 +137,8 @@ impl ConnectionParams {
         }
         let (user, password) = login.split_once(':').unwrap_or((login, ""));
         let (hosts, ports): (Vec<&str>, Vec<&str>) = servers.split(',').map(split_host_port).unzip();
-        let (hosts, ports) = (hosts.join(","), ports.join(","));
+        let hosts = hosts.join(",");
+        let ports = ports.join(",");
         let mut parameters = Self::default();
         for (name, value) in [("user", user), ("password", password), ("host", &hosts), ("port", &ports), ("dbname", database)] {
             if !value.is_empty() {
@@ -192,7 +193,8 @@ impl ConnectionParams {
         let is_keepalive_on = self.take_number("keepalives")? != Some(0);
         let mut take = |name, default| self.take_number(name).map(|value| value.filter(|value| *value > 0).unwrap_or(default));
         let seconds = |number: u32| Duration::from_secs(number.into());
-        let (idle, interval) = (seconds(take("keepalives_idle", 10)?), seconds(take("keepalives_interval", 5)?));
+        let idle = seconds(take("keepalives_idle", 10)?);
+        let interval = seconds(take("keepalives_interval", 5)?);
         let count = take("keepalives_count", 3)?;
         Ok(is_keepalive_on.then_some(Keepalive { idle, interval, count }))
     }
@@ -253,7 +255,8 @@ impl PostgresUrl {
                 params.set(name, &value);
             }
         }
-        let (mut servers, mode) = (params.take_servers()?, params.take_ssl_mode()?);
+        let mut servers = params.take_servers()?;
+        let mode = params.take_ssl_mode()?;
         let uses_tls = mode != SslMode::Disable && servers.iter().any(|server| !server.is_socket());
         params.refuse_unsupported(uses_tls)?;
         let path_in_home = |file: &str| Some(Path::new(&get_env("HOME")?).join(file));

@@ -13,7 +13,8 @@ use crate::voting::filing::sheets::{Report, SheetContext};
 
 /// Builds the filing checklist, which also shows the missing documents.
 pub(super) fn build_checklist(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
-    let (mut sheet, poll) = (Report::new("备案材料清单"), source.poll);
+    let mut sheet = Report::new("备案材料清单");
+    let poll = source.poll;
     sheet.add_text(format!("整理时间：{}。适用规则：{}。", source.format_time(ctx.now), poll.rules.rules().name));
     if let Some(due) = tasks::find_filing_deadline(ctx, poll)? {
         sheet.add_text(format!("备案期限：{}（{}）。", spoken(due.value), due.source));
@@ -71,7 +72,8 @@ pub(super) fn format_decrypting_trustees(ctx: &mut Context<'_>, source: &SheetCo
 
 /// Builds the sheet 选票在哪里. It explains where the ballots are, because readers may expect a box of signed paper ballots.
 pub(super) fn build_ballot_location_sheet(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
-    let (mut sheet, figures) = (Report::new("选票在哪里"), figures::read(ctx, source.poll)?);
+    let mut sheet = Report::new("选票在哪里");
+    let figures = figures::read(ctx, source.poll)?;
     let participation = figures.participation;
     let electronic =
         participation.electronic.plus(participation.assisted).ok_or(Fault::Impossible("more area than a roll can have"))?;

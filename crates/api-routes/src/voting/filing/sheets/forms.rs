@@ -16,7 +16,8 @@ fn format_end_time(source: &SheetContext<'_>) -> String {
 /// Builds the proxy form (授权委托书). Under article 165 of the Civil Code (民法典), it must state the agent, the matters, the
 /// scope of authority and the period of validity, and the owner must sign it.
 pub(super) fn build_proxy_form(source: &SheetContext<'_>) -> Report {
-    let (mut sheet, rules) = (Report::new_form("授权委托书"), source.poll.rules.rules());
+    let mut sheet = Report::new_form("授权委托书");
+    let rules = source.poll.rules.rules();
     sheet.add_text("\n委托人（业主）：＿＿＿＿＿＿＿＿　房号：＿＿＿＿＿＿＿＿＿＿\n\n代理人：＿＿＿＿＿＿＿＿　证件号码：＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿");
     sheet.add_heading("一、代理事项");
     sheet.add_text("我委托代理人领取、填写、交回本次会议的纸质表决票，对下面打勾的事项表决。没有打勾的事项，计为空白。");

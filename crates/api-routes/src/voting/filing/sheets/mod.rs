@@ -69,7 +69,8 @@ impl<'s> SheetContext<'s> {
         access: &'s CommunityAccess,
         poll: &'s Poll,
     ) -> Result<Self, Error> {
-        let (community, frame) = (communities::get(ctx, access)?.name, Frame::for_poll(ctx, service, poll)?);
+        let community = communities::get(ctx, access)?.name;
+        let frame = Frame::for_poll(ctx, service, poll)?;
         Ok(Self { access, poll, community, frame, url: service.public_url().to_owned() })
     }
 
@@ -160,7 +161,8 @@ async fn print_sheet(call: Call, path: PathParams<SheetPath>) -> Answer {
         SheetName::PledgeForm => (Right::SeeMandates, |_, source| Ok(forms::build_pledge_form(source))),
         SheetName::Checklist => (Right::SeeFiling, cover::build_checklist),
     };
-    let (service, path_copy) = (call.shared_service(), path.clone());
+    let service = call.shared_service();
+    let path_copy = path.clone();
     let pending = call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, right)?;
         let poll = polls::load(ctx, &access, &path_copy.poll)?;

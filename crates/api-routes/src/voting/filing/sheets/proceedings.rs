@@ -35,8 +35,10 @@ fn list_display_periods(source: &SheetContext<'_>) -> Vec<String> {
 
 /// Builds the minutes and decisions (会议记录和决定).
 pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
-    let (mut report, poll) = (Report::new("会议记录和决定"), source.poll);
-    let (figures, minutes) = (figures::read(ctx, poll)?, filing::read_minutes(ctx, poll)?);
+    let mut report = Report::new("会议记录和决定");
+    let poll = source.poll;
+    let figures = figures::read(ctx, poll)?;
+    let minutes = filing::read_minutes(ctx, poll)?;
     for (label, text) in [("主持人", &minutes.host), ("记录人", &minutes.recorder), ("列席", &minutes.guests)] {
         report.add_text(format!("{label}：{}", if text.is_empty() { "＿＿＿＿＿＿＿＿" } else { text }));
     }
@@ -102,7 +104,8 @@ pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<
         report.add_text(sentence);
     }
     report.add_heading("五、异议和其他");
-    let (total, unanswered) = (objections::page(ctx, poll, None, 0, i64::MAX)?.len(), polls::count_open_objections(ctx, poll)?);
+    let total = objections::page(ctx, poll, None, 0, i64::MAX)?.len();
+    let unanswered = polls::count_open_objections(ctx, poll)?;
     report.add_text(format!(
         "到 {}，收到异议 {total} 条，未答复 {unanswered} 条。\n{}",
         source.format_time(ctx.now),
@@ -113,7 +116,8 @@ pub(super) fn build_minutes_report(ctx: &mut Context<'_>, source: &SheetContext<
 
 /// Adds the box openings, the totals of issued and returned paper ballots, and the tellers' names.
 fn add_paper_count(ctx: &mut Context<'_>, source: &SheetContext<'_>, report: &mut Report) -> Result<(), Error> {
-    let (openings, state) = (boxes::list(ctx, source.poll)?, paper::state(ctx, source.poll)?);
+    let openings = boxes::list(ctx, source.poll)?;
+    let state = paper::state(ctx, source.poll)?;
     if openings.is_empty() {
         if state.serials.issued == 0 {
             report.add_text("本次没有发出纸质选票，不用开箱。");
@@ -123,16 +127,18 @@ fn add_paper_count(ctx: &mut Context<'_>, source: &SheetContext<'_>, report: &mu
     }
     for opening in openings {
         let BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } = opening.content;
-        let ([opened, recorded], witnesses) =
-            ([opened_at, opening.recorded_at].map(|at| source.format_time(at)), witnesses.join("、"));
-        let (seals, recorder) = (if seals_intact { "完好" } else { "有破损" }, opening.author);
+        let [opened, recorded] = [opened_at, opening.recorded_at].map(|at| source.format_time(at));
+        let witnesses = witnesses.join("、");
+        let seals = if seals_intact { "完好" } else { "有破损" };
+        let recorder = opening.author;
         report.add_text(format!(
             "{opened}，在{place}开箱。票箱：{boxes}。封条{seals}。{remark}\n见证人：{witnesses}。登记：{recorder}，{recorded}。"
         ));
     }
     for sealed_box in paper::seals::list(ctx, source.poll)? {
-        let (tellers, valid, time) =
-            (sealed_box.tellers(), sealed_box.valid_count, source.format_time(sealed_box.seal.sealed_at));
+        let tellers = sealed_box.tellers();
+        let valid = sealed_box.valid_count;
+        let time = source.format_time(sealed_box.seal.sealed_at);
         let paper::seals::BoxSeal { name, envelopes, .. } = sealed_box.seal;
         let status_text = if tellers.len() > 1 { "确认" } else { "登记，没有第二人确认" };
         let tellers = tellers.join("、");

@@ -129,16 +129,21 @@ pub(super) fn read_tie_break(
 
 /// Builds the summary of the results (汇总表).
 pub(super) fn build_summary_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
-    let (mut report, figures) = (Report::new("表决结果汇总表"), figures::read(ctx, source.poll)?);
+    let mut report = Report::new("表决结果汇总表");
+    let figures = figures::read(ctx, source.poll)?;
     let [_, columns @ ..] = &SUMMARY_COLUMNS;
-    let (mut all_rows, mut tables, mut explanations, mut annex) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    let mut all_rows = Vec::new();
+    let mut tables = Vec::new();
+    let mut explanations = Vec::new();
+    let mut annex = Vec::new();
     let entitled = (source.entitled_label(), figures.participation.entitled);
     let verdicts =
         (1_u32..).zip(&figures.items).map(|(number, item)| format!("{number}. {}：{}", item.title, format_verdict(item)));
     report.add_heading("结论");
     report.add_text(verdicts.collect::<Vec<_>>().join("\n"));
     for (number, item) in (1_u32..).zip(&figures.items) {
-        let (rows, (sentences, comparison)) = (build_item_rows(item, list_answers(item), entitled), split_sentences(item));
+        let rows = build_item_rows(item, list_answers(item), entitled);
+        let (sentences, comparison) = split_sentences(item);
         all_rows.extend(rows.iter().map(|row| [&[Cell::text(&item.title)], row.as_slice()].concat()));
         tables.push((
             format!("{number}. {}", item.title),
@@ -175,7 +180,8 @@ pub(super) fn build_summary_report(ctx: &mut Context<'_>, source: &SheetContext<
 /// Builds the participant list (明细表). It omits who voted on paper or online, so subtotals cannot be linked to homes.
 pub(super) fn build_participants_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
     const COLUMNS: &[&str] = &["序号", "房号", "业主", "面积㎡", "是否参加"];
-    let (mut report, turnout) = (Report::new("表决明细表"), figures::read(ctx, source.poll)?.participation);
+    let mut report = Report::new("表决明细表");
+    let turnout = figures::read(ctx, source.poll)?.participation;
     report.add_text(format!("本表不列各户的选择和投票方式。名册认定为同一位业主的几套房，合为一行。\n{SECRECY_CAVEAT}"));
     report.add_text(format!(
         "{} {}；参加 {}。",
@@ -244,7 +250,8 @@ const fn rules_title(subject: Subject) -> &'static str {
 
 /// Builds the list of elected members and alternates, with their offices, flats and phone numbers.
 pub(super) fn build_members_report(ctx: &mut Context<'_>, source: &SheetContext<'_>) -> Result<Report, Error> {
-    let (mut report, figures) = (Report::new("当选名单"), figures::read(ctx, source.poll)?);
+    let mut report = Report::new("当选名单");
+    let figures = figures::read(ctx, source.poll)?;
     let Some((election, item)) = source.poll.election().zip(figures.items.iter().find(|item| item.kind == ItemKind::Committee))
     else {
         report.add_text("本次会议没有选举。");

@@ -127,7 +127,9 @@ impl Aliyun {
     fn call(&self, action: &str, fields: &[(&str, &str)], now: i64) -> Result<Value, ProviderError> {
         let mut nonce = [0; 16];
         getrandom::fill(&mut nonce).ok().ok_or_else(|| ProviderError::new(ErrorClass::Temporary, "no random numbers"))?;
-        let (body_digest, date, nonce) = (sha256_hex(b""), format_time(now, "%Y-%m-%dT%H:%M:%SZ"), hex::encode(nonce));
+        let body_digest = sha256_hex(b"");
+        let date = format_time(now, "%Y-%m-%dT%H:%M:%SZ");
+        let nonce = hex::encode(nonce);
         let mut headers = vec![
             ("host", self.endpoint.host()),
             ("x-acs-action", action),
@@ -173,7 +175,8 @@ impl ProviderApi for Aliyun {
         // Around midnight, the provider may have filed the message under the other day.
         let local_time = sent_at.saturating_add(BEIJING_OFFSET_MS);
         let days = [local_time.saturating_sub(MINUTE_MS), local_time.saturating_add(MINUTE_MS)];
-        let (page_size, mut sent) = (PAGE_SIZE.to_string(), Vec::new());
+        let page_size = PAGE_SIZE.to_string();
+        let mut sent = Vec::new();
         for day in BTreeSet::from(days.map(|time| format_time(time, "%Y%m%d"))) {
             // A phone gets fewer than a hundred messages a day.
             for page in ["1", "2"] {
@@ -224,7 +227,8 @@ mod tests {
             ("SignName", "湖光社区"),
             ("TemplateCode", "SMS_1"),
         ]);
-        let (body_digest, date) = (sha256_hex(b""), format_time(1_800_000_000_999, "%Y-%m-%dT%H:%M:%SZ"));
+        let body_digest = sha256_hex(b"");
+        let date = format_time(1_800_000_000_999, "%Y-%m-%dT%H:%M:%SZ");
         let headers = [
             ("host", "dysmsapi.aliyuncs.com"),
             ("x-acs-action", "SendSms"),

@@ -30,7 +30,8 @@ impl SmsFinding {
     /// A fault of the named templates.
     fn about_templates(names: &[&str], reason: HoldReason) -> Self {
         let titles: Vec<&str> = names.iter().map(|name| template_title(name)).collect();
-        let ([zh, _], [_, en]) = (sms_holds::explain(reason, &titles.join("、")), sms_holds::explain(reason, &names.join(", ")));
+        let [zh, _] = sms_holds::explain(reason, &titles.join("、"));
+        let [_, en] = sms_holds::explain(reason, &names.join(", "));
         Self { level: SmsLevel::Bad, words: [zh, en] }
     }
 
@@ -101,7 +102,8 @@ impl ProviderGateway {
                 Some(SmsFinding { level: SmsLevel::Bad, words: sms_holds::explain(HoldReason::Signature, "") })
             }
         }));
-        let (mut approved, mut unapproved) = (Vec::new(), Vec::new());
+        let mut approved = Vec::new();
+        let mut unapproved = Vec::new();
         for (name, id) in self.templates.iter().filter_map(|(name, template)| Some((*name, template.id.as_deref()?))) {
             if tolerate_missing(self.api.is_template_approved(id, now), false)? {
                 approved.push(name);
@@ -155,7 +157,8 @@ impl SmsSender {
             let missing = gateway.templates.iter().filter(|(_, template)| template.id.is_none());
             missing.filter(|(_, template)| gateway.may_refuse(template) == may_refuse).map(|(name, _)| *name).collect()
         };
-        let (missing, refusable) = (list_missing(false), list_missing(true));
+        let missing = list_missing(false);
+        let refusable = list_missing(true);
         if !refusable.is_empty() {
             let titles: Vec<&str> = refusable.iter().map(|name| template_title(name)).collect();
             let words = [

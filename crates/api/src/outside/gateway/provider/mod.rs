@@ -222,7 +222,8 @@ impl ProviderGateway {
 
 impl Gateway for ProviderGateway {
     fn send(&self, message: &GatewayMessage<'_>) -> SendResult {
-        let (template, now) = (message.template, message.now);
+        let template = message.template;
+        let now = message.now;
         let ProviderError { class, code } = match self.submit(message) {
             Ok(reference) => {
                 let reference = Some(reference).filter(|_| !self.provider.is_codes_only());

@@ -82,7 +82,8 @@ fn classify(code: &str) -> ErrorClass {
 impl Tencent {
     /// Makes a request. Returns its reply unless that has an error.
     fn call(&self, action: &str, fields: &Value, now: i64) -> Result<Value, ProviderError> {
-        let (body, keys) = (Zeroizing::new(fields.to_string()), &self.endpoint.keys);
+        let body = Zeroizing::new(fields.to_string());
+        let keys = &self.endpoint.keys;
         let authorization = authorize(&keys.key_id, &keys.key_secret, self.endpoint.host(), body.as_bytes(), now);
         let seconds = now.div_euclid(1000).to_string();
         let headers = [

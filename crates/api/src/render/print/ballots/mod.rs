@@ -83,7 +83,8 @@ fn render_ballots<'p>(
     papers: impl IntoIterator<Item = Option<&'p IssuedPaper>>,
 ) -> Option<Markup> {
     let BallotLayout { title, sheets, class } = lay_out_ballot(head, package);
-    let (poll_title, sheet_count) = (short_title(head), sheets.len());
+    let poll_title = short_title(head);
+    let sheet_count = sheets.len();
     Some(html! {
         @for paper in papers {
             @for (number, sheet) in (1_u32..).zip(&sheets) {
@@ -183,7 +184,8 @@ fn lay_out_with_sizes(head: &Header<'_>, package: &Agenda, sizes: &FontSizes, ma
 }
 
 fn lay_out_question(number: u32, item: &AgendaItem, sizes: &FontSizes, max_rules_height: Height) -> QuestionLayout {
-    let (title, text) = (item.title(), item.text());
+    let title = item.title();
+    let text = item.text();
     let (instruction, table_start, rows) = match item {
         AgendaItem::Matter(_) => matter_table(sizes),
         AgendaItem::Choice(choice) => offer_table(choice, sizes),

@@ -16,7 +16,8 @@ const FIXED_HEIGHT_UM: usize = 120_000;
 
 impl ListSheets<'_> {
     pub fn render_notice(&self) -> Document {
-        let (content, totals) = (&self.list.content, self.list.figures.totals.as_ref());
+        let content = &self.list.content;
+        let totals = self.list.figures.totals.as_ref();
         let (paragraphs, caption, dated_at) = match totals {
             Some(totals) => (self.describe_result(totals), "微信扫码\n看结果", self.now),
             None => (self.describe_call(), self.caption_for_answering(), self.list.row.published_at.unwrap_or(self.now)),
@@ -42,7 +43,8 @@ impl ListSheets<'_> {
     }
 
     fn describe_call(&self) -> Vec<String> {
-        let (content, purpose) = (&self.list.content, self.list.row.purpose);
+        let content = &self.list.content;
+        let purpose = self.list.row.purpose;
         let mut lines: Vec<String> = if self.has_short_text() {
             content.paragraphs().map(str::to_owned).collect()
         } else {

@@ -107,7 +107,8 @@ fn to_comment_row(Comment { row, text, answer }: &Comment) -> Vec<Cell> {
 
 impl ListSheets<'_> {
     pub fn render_table(&self, data: &TableData) -> Document {
-        let (content, mut report) = (&self.list.content, Report::new(TITLE));
+        let content = &self.list.content;
+        let mut report = Report::new(TITLE);
         let mut verdict = self.explain_verdict().into_iter();
         if let Some(sentence) = verdict.next() {
             report.add_heading(sentence);

@@ -112,7 +112,8 @@ impl Assignment<'_> {
 
     /// Gives each column of numbers, phones or shares to its person: the one that the heading names, or else the name to its left.
     fn choose_details(&mut self, field: Field, owner: Who) {
-        let (mut certain, mut possible) = (Vec::new(), Vec::new());
+        let mut certain = Vec::new();
+        let mut possible = Vec::new();
         for (who, index) in
             self.free(|own| if let Meaning::Person(own, who) = own { (own == field).then_some(who) } else { None })
         {
