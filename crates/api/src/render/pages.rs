@@ -114,8 +114,8 @@ const NO_CACHE: &str = "no-cache";
 /// A file ready to be sent.
 struct StaticFile {
     media_type: &'static str,
-    digest: Digest,
-    etag: String,
+    /// Computed on first use, because hashing all pages would slow down every command that opens the service.
+    digest: OnceLock<Digest>,
     uncompressed: Bytes,
     /// The gzip-compressed content, if it is smaller than the original. Computed on the first request, to keep startup fast.
     gzip: OnceLock<Option<Bytes>>,
@@ -125,18 +125,24 @@ struct StaticFile {
 
 impl StaticFile {
     fn new(name: &str, content: impl Into<Bytes>) -> Self {
-        let content = content.into();
-        let digest = Digest::of(&content);
-        let mut etag = digest.to_string();
-        etag.truncate(32);
         Self {
             media_type: media_type(name),
-            digest,
-            etag: format!("\"{etag}\""),
-            uncompressed: content,
+            digest: OnceLock::new(),
+            uncompressed: content.into(),
             gzip: OnceLock::new(),
             brotli: None,
         }
+    }
+
+    fn digest(&self) -> Digest {
+        *self.digest.get_or_init(|| Digest::of(&self.uncompressed))
+    }
+
+    fn etag(&self) -> String {
+        let mut digest = self.digest().to_string();
+        digest.truncate(32);
+
+        format!("\"{digest}\"")
     }
 
     fn gzipped(&self) -> Option<&Bytes> {
@@ -265,7 +271,7 @@ impl PageFiles {
 
     /// Names and digests of the pages that work offline.
     pub fn offline_digests(&self) -> impl Iterator<Item = (&'static str, Digest)> {
-        OFFLINE_PAGES.into_iter().filter_map(|name| Some((name, self.files.get(name)?.digest)))
+        OFFLINE_PAGES.into_iter().filter_map(|name| Some((name, self.files.get(name)?.digest())))
     }
 }
 
@@ -295,11 +301,12 @@ fn accepts_encoding(request: &HttpRequest, encoding: &str) -> bool {
 }
 
 fn serve_file(request: &HttpRequest, file: &StaticFile, policy: &'static str, cache_control: &'static str) -> HttpResponse {
+    let own_etag = file.etag();
     let client_etags = request.headers().get(header::IF_NONE_MATCH).and_then(|value| value.to_str().ok()).unwrap_or("");
-    let is_cached = client_etags.split(',').any(|etag| etag.trim().trim_start_matches("W/") == file.etag);
+    let is_cached = client_etags.split(',').any(|etag| etag.trim().trim_start_matches("W/") == own_etag);
     let mut response = if is_cached { HttpResponse::NotModified() } else { HttpResponse::Ok() };
     response
-        .insert_header((header::ETAG, file.etag.clone()))
+        .insert_header((header::ETAG, own_etag))
         .insert_header((header::CACHE_CONTROL, cache_control))
         .insert_header((header::CONTENT_SECURITY_POLICY, policy))
         .insert_header((header::VARY, "Accept-Encoding"));
@@ -475,7 +482,7 @@ mod tests {
         assert_eq!(gzipped.headers().get("content-type").unwrap(), "text/javascript; charset=utf-8");
         assert!(get("accept-encoding", "gzip;q=0").headers().get("content-encoding").is_none());
         assert!(get("accept-encoding", "identity").headers().get("content-encoding").is_none());
-        assert_eq!(get("if-none-match", &format!("\"x\", W/{}", file.etag)).status(), 304);
+        assert_eq!(get("if-none-match", &format!("\"x\", W/{}", file.etag())).status(), 304);
         assert_eq!(get("if-none-match", "\"x\"").status(), 200);
         // Content that gzip would make longer is sent uncompressed.
         assert!(StaticFile::new("a.txt", b"a".to_vec()).gzipped().is_none());

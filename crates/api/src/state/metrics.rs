@@ -26,6 +26,8 @@ pub struct Metrics {
     checked_ballots_total: IntCounter,
     ballot_commits_total: IntCounter,
     scheduler_rounds_total: IntCounter,
+    counting_rounds_total: IntCounter,
+    sms_rounds_total: IntCounter,
     build_info: IntGaugeVec,
     /// It has no label, and is a vector so that it is absent without a backup folder.
     backup_age_seconds: IntGaugeVec,
@@ -61,6 +63,8 @@ impl Metrics {
         let checked_ballots_total = IntCounter::new("yepiao_ballots_checked_total", "Ballots whose proofs held.")?;
         let ballot_commits_total = IntCounter::new("yepiao_ballot_commits_total", "Transactions that wrote ballots.")?;
         let scheduler_rounds_total = IntCounter::new("yepiao_scheduler_rounds_total", "Finished looks for what is due.")?;
+        let counting_rounds_total = IntCounter::new("yepiao_counting_rounds_total", "Finished checks for counting steps.")?;
+        let sms_rounds_total = IntCounter::new("yepiao_sms_rounds_total", "Finished checks for messages to send.")?;
         let build_info = IntGaugeVec::new(Opts::new("yepiao_build_info", "Always 1."), &["version"])?;
         let backup_age_seconds = IntGaugeVec::new(Opts::new("yepiao_backup_age_seconds", "Age of the last good backup."), &[])?;
         let disk_free_bytes = IntGaugeVec::new(Opts::new("yepiao_disk_free_bytes", "Free room on a disk."), &["disk"])?;
@@ -79,6 +83,8 @@ impl Metrics {
         registry.register(Box::new(checked_ballots_total.clone()))?;
         registry.register(Box::new(ballot_commits_total.clone()))?;
         registry.register(Box::new(scheduler_rounds_total.clone()))?;
+        registry.register(Box::new(counting_rounds_total.clone()))?;
+        registry.register(Box::new(sms_rounds_total.clone()))?;
         registry.register(Box::new(messages_total.clone()))?;
         registry.register(Box::new(waiting_messages.clone()))?;
         registry.register(Box::new(overdue_seconds.clone()))?;
@@ -103,6 +109,8 @@ impl Metrics {
             checked_ballots_total,
             ballot_commits_total,
             scheduler_rounds_total,
+            counting_rounds_total,
+            sms_rounds_total,
             build_info,
             backup_age_seconds,
             disk_free_bytes,
@@ -166,6 +174,14 @@ impl Metrics {
 
     pub(crate) fn record_scheduler_round(&self) {
         self.scheduler_rounds_total.inc();
+    }
+
+    pub(crate) fn record_counting_round(&self) {
+        self.counting_rounds_total.inc();
+    }
+
+    pub(crate) fn record_sms_round(&self) {
+        self.sms_rounds_total.inc();
     }
 
     /// The metrics in Prometheus's text format.

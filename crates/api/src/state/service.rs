@@ -345,7 +345,7 @@ impl Service {
             return Err(StartFault::Database(format!("{chinese} ({english})")));
         }
         drop(connection);
-        let timeout = if cfg!(debug_assertions) || settings.time != Time::Machine { TEST_DB_TIMEOUT } else { DB_TIMEOUT };
+        let timeout = database_timeout(&settings.time);
         // The demo simulates weeks in seconds. With full durability, it would spend a fifth of its time waiting for the disk.
         let durability = match (&settings.keys, &settings.time) {
             (Keys::Demo, Time::Demo(_)) => store::Durability::Relaxed,
@@ -713,5 +713,23 @@ impl Service {
 
     pub(crate) fn is_https(&self) -> bool {
         self.public_url.starts_with("https://")
+    }
+}
+
+/// How long a request waits for the database.
+fn database_timeout(time: &Time) -> Duration {
+    if cfg!(debug_assertions) || *time != Time::Machine { TEST_DB_TIMEOUT } else { DB_TIMEOUT }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_release_with_the_real_clock_waits_one_second_for_the_database() {
+        let expected = if cfg!(debug_assertions) { 10 } else { 1 };
+
+        assert_eq!(database_timeout(&Time::Machine), Duration::from_secs(expected));
+        assert_eq!(database_timeout(&Time::Movable(0)), Duration::from_secs(10));
     }
 }

@@ -52,6 +52,8 @@ fn run_due_steps(service: &Service, mut retry_at: HashMap<String, Instant>) -> H
             }
         }
     }
+
+    service.metrics().record_counting_round();
     retry_at
 }
 

@@ -182,7 +182,11 @@ impl<'s> Courier<'s> {
     fn take_turn(&mut self, scope: &'s Scope<'s, '_>) -> Result<bool, Error> {
         self.collect_finished();
         self.tidy_up()?;
-        let Some(claimed) = self.exchange(self.room())? else { return Ok(!self.running.is_empty()) };
+
+        let claimed = self.exchange(self.room())?;
+        self.service.metrics().record_sms_round();
+
+        let Some(claimed) = claimed else { return Ok(!self.running.is_empty()) };
         for message in claimed {
             self.start_call(scope, message);
         }
