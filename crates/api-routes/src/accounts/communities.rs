@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Body, Call, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router, add_routes,
@@ -55,6 +56,13 @@ pub(crate) struct CommunityBody {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, format = Date)]
     group_formed_on: Option<Option<String>>,
+
+    #[serde(default, rename = "office")]
+    _office: IgnoredField,
+    #[serde(default, rename = "rehearsal_of")]
+    _rehearsal_of: IgnoredField,
+    #[serde(default, rename = "wipe_at")]
+    _wipe_at: IgnoredField,
 }
 
 /// Distinguishes a field that is `null` from one that is missing.
@@ -115,7 +123,7 @@ impl From<community::Community> for Community {
 
 impl From<CommunityBody> for communities::CommunityInput {
     fn from(body: CommunityBody) -> Self {
-        let CommunityBody { name, address, rules, time_zone, group_formed_on } = body;
+        let CommunityBody { name, address, rules, time_zone, group_formed_on, .. } = body;
         Self { name, address, rules, time_zone, group_formed_on }
     }
 }

@@ -8,8 +8,10 @@ use std::time::Duration;
 use actix_web::rt::time::timeout;
 use actix_web::web::{Bytes, Data, Payload};
 use actix_web::{FromRequest, HttpRequest, dev};
-use serde::de::DeserializeOwned;
+use serde::Deserialize;
+use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_path_to_error::Segment;
+use utoipa::ToSchema;
 
 use crate::Result;
 use crate::http::failure::Failure;
@@ -31,6 +33,12 @@ const fn receive_timeout(max_bytes: usize) -> Duration {
         _ => Duration::from_secs(50),
     }
 }
+
+/// A read-only field of the matching response. It is accepted with any value and ignored, so that
+/// a client that does not know it can send back what it read.
+#[derive(Clone, Copy, Debug, Default, Deserialize, ToSchema)]
+#[schema(value_type = Value)]
+pub struct IgnoredField(IgnoredAny);
 
 /// A request body of at most `MAX` bytes, expected to contain a `T`. Extraction fails only if the connection fails. Other errors
 /// are reported after the access check, so that unauthorized callers cannot learn what a route accepts.

@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::views::law::DueDay;
 use yepiao_api::{
@@ -128,6 +129,17 @@ struct IssueAssignment {
     /// That first deadline stays public.
     #[schema(format = Date)]
     due: Option<String>,
+
+    #[serde(default, rename = "added_at")]
+    _added_at: IgnoredField,
+    #[serde(default, rename = "first_due")]
+    _first_due: IgnoredField,
+    #[serde(default, rename = "past_first_due")]
+    _past_first_due: IgnoredField,
+    #[serde(default, rename = "summary_replaced")]
+    _summary_replaced: IgnoredField,
+    #[serde(default, rename = "withdrawn_at")]
+    _withdrawn_at: IgnoredField,
 }
 
 /// A progress report or the final answer. It is published at once.
@@ -142,6 +154,11 @@ struct NewIssueReply {
     /// Whether this reply closes the issue. For an objection to a list, closed means answered.
     #[serde(default)]
     closes: bool,
+
+    #[serde(default, rename = "relayed_by")]
+    _relayed_by: IgnoredField,
+    #[serde(default, rename = "taken_down")]
+    _taken_down: IgnoredField,
 }
 
 /// A meeting, named list or poll of the same community that resulted from an issue.
@@ -260,7 +277,7 @@ fn assign_issue(call: Call, path: PathParams<IssuePath>, body: Body<IssueAssignm
         let access = IssueAccess::from(&staff);
         let row = handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?;
         let version = version?;
-        let IssueAssignment { summary, party, due } = body.read()?;
+        let IssueAssignment { summary, party, due, .. } = body.read()?;
         let row = handle::assign_issue(ctx, &staff, row, version, &Assignment { summary, party, due })?;
         respond_with_issue(ctx, &access, row)
     })
@@ -277,7 +294,7 @@ fn reply_to_issue(call: Call, path: PathParams<IssuePath>, body: Body<NewIssueRe
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize_issues(ctx, caller, &path.community)?;
         let row = handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?;
-        let NewIssueReply { text, party, closes } = body.read()?;
+        let NewIssueReply { text, party, closes, .. } = body.read()?;
         let row = handle::add_reply(ctx, &access, row, &ReplyInput { text, party, closes })?;
         respond_with_issue(ctx, &access, row)
     })

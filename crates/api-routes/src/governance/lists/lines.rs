@@ -3,6 +3,7 @@
 use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::parse_time_field;
 use yepiao_api::state::uploads::Uploader;
@@ -86,12 +87,19 @@ struct NewListLine {
     /// Required for `mandate`: the name of the proxy who signed for the owner.
     #[schema(max_length = 40)]
     agent: Option<String>,
+
+    #[serde(default, rename = "marks")]
+    _marks: IgnoredField,
+    #[serde(default, rename = "mistyped")]
+    _mistyped: IgnoredField,
+    #[serde(default, rename = "withdraws")]
+    _withdraws: IgnoredField,
 }
 
 impl NewListLine {
     /// Returns the voter's key and the line.
     fn parse(self, now: Millis) -> Result<(String, NewLine), Error> {
-        let Self { id, voter, way, answers, choices, comment, withdraw, at, signature, scan, agent, corrects: _ } = self;
+        let Self { id, voter, way, answers, choices, comment, withdraw, at, signature, scan, agent, .. } = self;
         let at = at.map_or(Ok(now), |at| parse_time_field("at", &at))?;
         let answers = parse_answers(answers, choices)?;
         let statement = Response { answers, comment: comment.map(OwnerComment::from), is_withdrawal: withdraw };

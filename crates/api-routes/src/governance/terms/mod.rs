@@ -10,7 +10,7 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use views::Term;
-use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_api::http::body::{Body, IgnoredField, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, convert_all};
 use yepiao_api::views::polls::{Poll, poll_reply};
@@ -75,6 +75,9 @@ struct NewTerm {
     #[serde(default)]
     #[schema(max_items = 25)]
     alternates: Vec<NewTermMember>,
+
+    #[serde(default, rename = "unconfirmed")]
+    _unconfirmed: IgnoredField,
 }
 
 #[derive(Deserialize, ToSchema)]
@@ -86,6 +89,9 @@ struct NewTermMember {
     unit: Option<Unit>,
     /// The member's office. Omit it for an alternate.
     office: Option<Office>,
+
+    #[serde(default, rename = "seated_on")]
+    _seated_on: IgnoredField,
 }
 
 /// The dates and offices of a term.
@@ -102,6 +108,9 @@ struct TermUpdate {
     /// The ids of the members who are deputy directors (副主任).
     #[serde(default)]
     deputies: Vec<String>,
+
+    #[serde(default, rename = "unconfirmed")]
+    _unconfirmed: IgnoredField,
 }
 
 #[derive(Deserialize, ToSchema)]
@@ -114,6 +123,9 @@ struct TermMemberUpdate {
     /// The id of the person's account, which must already have the role `chair` or `member`. If omitted, the linked account stays
     /// the same.
     account: Option<String>,
+
+    #[serde(default, rename = "seated_on")]
+    _seated_on: IgnoredField,
 }
 
 /// The winner of a by-election that was held outside this service.
@@ -182,7 +194,7 @@ struct NewRecall {
 }
 
 impl From<NewTermMember> for NewMember {
-    fn from(NewTermMember { name, unit, office }: NewTermMember) -> Self {
+    fn from(NewTermMember { name, unit, office, .. }: NewTermMember) -> Self {
         Self { name, unit: unit.map(Into::into), office: office.unwrap_or_default() }
     }
 }
@@ -264,7 +276,7 @@ fn list_terms(call: Call, path: PathParams<CommunityPath>, page: QueryParams<Pag
 fn create_term(call: Call, path: PathParams<CommunityPath>, body: Body<NewTerm>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::KeepTerm)?;
-        let NewTerm { starts_on, ends_on, seats, members, alternates } = body.read()?;
+        let NewTerm { starts_on, ends_on, seats, members, alternates, .. } = body.read()?;
         let starts_on = parse_day("starts_on", &starts_on)?;
         let ends_on = parse_day("ends_on", &ends_on)?;
         let new_term =
@@ -288,7 +300,7 @@ fn update_term(call: Call, path: PathParams<TermPath>, body: Body<TermUpdate>) -
         if stored_term.version != version? {
             return Err(Error::from(Refusal::Stale).into());
         }
-        let TermUpdate { starts_on, ends_on, director, deputies } = body.read()?;
+        let TermUpdate { starts_on, ends_on, director, deputies, .. } = body.read()?;
         let starts_on = parse_day("starts_on", &starts_on)?;
         let ends_on = parse_day("ends_on", &ends_on)?;
         let submission = terms::update_term(ctx, &access, &mut stored_term, Settings { starts_on, ends_on, director, deputies })?;
@@ -306,7 +318,7 @@ fn add_member(call: Call, path: PathParams<TermPath>, body: Body<ElectedMember>)
         let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
         let ElectedMember { name, unit, day } = body.read()?;
         let day = day.map(|day| parse_day("day", &day)).transpose()?;
-        let new_member = NewMember::from(NewTermMember { name, unit, office: None });
+        let new_member = NewMember { name, unit: unit.map(Into::into), office: Office::default() };
         let submission = terms::add_member(ctx, &access, &mut stored_term, &new_member, day)?;
         respond_with_term(ctx, &access, (201, submission), &stored_term)
     })
@@ -322,8 +334,8 @@ fn add_member(call: Call, path: PathParams<TermPath>, body: Body<ElectedMember>)
 fn update_member(call: Call, path: PathParams<MemberPath>, body: Body<TermMemberUpdate>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let (access, mut stored_term) = lock_term(ctx, caller, &path.community, &path.term)?;
-        let TermMemberUpdate { name, unit, account } = body.read()?;
-        let new_member = NewMember::from(NewTermMember { name, unit, office: None });
+        let TermMemberUpdate { name, unit, account, .. } = body.read()?;
+        let new_member = NewMember { name, unit: unit.map(Into::into), office: Office::default() };
         let submission = terms::update_member(ctx, &access, &mut stored_term, (&path.member, account.as_deref()), &new_member)?;
         respond_with_term(ctx, &access, (200, submission), &stored_term)
     })

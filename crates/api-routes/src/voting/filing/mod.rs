@@ -6,6 +6,7 @@ mod sheets;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes};
@@ -103,6 +104,9 @@ struct NewOfficeContact {
     /// For `asked`: the document (up to 60 characters). For `returned`, `refused`: the reason. Else an optional receipt number.
     #[schema(max_length = 1000)]
     text: String,
+
+    #[serde(default, rename = "before_count")]
+    _before_count: IgnoredField,
 }
 
 /// A recorded contact with the filing office.
@@ -182,7 +186,7 @@ fn record_dealing(call: Call, path: PathParams<PollPath>, body: Body<NewOfficeCo
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
-        let NewOfficeContact { event, at, office, text } = body.read()?;
+        let NewOfficeContact { event, at, office, text, .. } = body.read()?;
         let event =
             serde_json::from_value(event.into()).map_err(|_| Refusal::Field { field: "event", reason: FieldFault::Unknown })?;
         filing::record_office_exchange(

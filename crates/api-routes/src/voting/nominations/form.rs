@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_api::http::body::IgnoredField;
 use yepiao_api::views::rolls::Address;
 use yepiao_assembly::nomination::review::Reason;
 use yepiao_assembly::nomination::{Birth, Form, Nomination, Sex, Statements};
@@ -71,6 +72,9 @@ pub(super) struct NominationForm {
     /// The number of characters in the surname, needed only for unusual surnames. It affects sorting by stroke count.
     #[schema(minimum = 1, maximum = 4)]
     surname: Option<u8>,
+
+    #[serde(default, rename = "address")]
+    _address: IgnoredField,
 }
 
 impl From<NominationForm> for FormInput {

@@ -7,7 +7,7 @@ mod views;
 use serde::Deserialize;
 use utoipa::ToSchema;
 use views::{DateRange, Notice, NoticeListItem};
-use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_api::http::body::{Body, IgnoredField, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::outside::gateway::host;
 use yepiao_api::render::print::notice_data;
@@ -43,6 +43,9 @@ struct NewNotice {
     /// For a `correction`: the digest of the frozen notice that it corrects.
     #[schema(value_type = Option<String>, nullable = false)]
     corrects: Option<Digest>,
+
+    #[serde(default, rename = "relayed_by")]
+    _relayed_by: IgnoredField,
 }
 
 /// The editable parts of a draft.
@@ -58,6 +61,9 @@ struct NoticeDraft {
     /// The places where the notice has to be posted, for example `3栋2单元公告栏`.
     #[schema(max_items = 500)]
     places: Vec<String>,
+
+    #[serde(default, rename = "relayed_by")]
+    _relayed_by: IgnoredField,
 }
 
 /// Query parameters for printing a notice.
@@ -113,7 +119,7 @@ fn create_notice(call: Call, path: PathParams<PollPath>, body: Body<NewNotice>) 
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
-        let NewNotice { kind, corrects } = body.read()?;
+        let NewNotice { kind, corrects, .. } = body.read()?;
         let notice = notices::create(ctx, &access, &poll, kind, corrects, host(service.public_url()))?;
         let location = format!("/api/v1/communities/{}/polls/{}/notices/{}", path.community, path.poll, notice.row.id);
         Ok(reply::with_header(notice_reply(ctx, &poll, 201, notice)?, "Location", location))
@@ -168,7 +174,7 @@ fn update_notice(call: Call, path: PathParams<NoticePath>, body: Body<NoticeDraf
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
         let version = version?;
-        let NoticeDraft { window, parts, places } = body.read()?;
+        let NoticeDraft { window, parts, places, .. } = body.read()?;
         let notice = notices::update(ctx, &access, notice, version, notices::DraftUpdate { window, parts, places })?;
         notice_reply(ctx, &poll, 200, notice)
     })

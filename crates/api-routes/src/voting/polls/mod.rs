@@ -17,7 +17,7 @@ mod timeline;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
+use yepiao_api::http::body::{Body, IgnoredField, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, ExtentPart, NewOffer, convert_all};
 use yepiao_api::views::polls::{ElectionScope, Poll, poll_reply};
@@ -64,6 +64,21 @@ struct PollBody {
     /// a poll keeps the one that it has.
     #[serde(default)]
     petition: Option<String>,
+
+    #[serde(default, rename = "began_from")]
+    _began_from: IgnoredField,
+    #[serde(default, rename = "decided_nothing")]
+    _decided_nothing: IgnoredField,
+    #[serde(default, rename = "follows")]
+    _follows: IgnoredField,
+    #[serde(default, rename = "offer_seed")]
+    _offer_seed: IgnoredField,
+    #[serde(default, rename = "relayed_by")]
+    _relayed_by: IgnoredField,
+    #[serde(default, rename = "run_off")]
+    _run_off: IgnoredField,
+    #[serde(default, rename = "struck")]
+    _struck: IgnoredField,
 }
 
 /// A question.
@@ -150,7 +165,7 @@ impl From<NewItem> for polls::NewItem {
 }
 
 impl From<PollBody> for polls::PollContent {
-    fn from(PollBody { convener, title, text, items, extent, annexes, petition }: PollBody) -> Self {
+    fn from(PollBody { convener, title, text, items, extent, annexes, petition, .. }: PollBody) -> Self {
         let items = convert_all(items);
         let extent = convert_all(extent);
         let annexes = convert_all(annexes);
