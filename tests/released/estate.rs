@@ -1,5 +1,6 @@
 //! An estate between two polls: its term, a meeting, lists, a petition, accounts and an issue are as the release left them, and go on.
 
+use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine as _};
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
@@ -94,6 +95,56 @@ impl<'s> Estate<'s> {
         report["evidence"]["list"]["end"].take()
     }
 
+    /// Checks that today's evidence file includes a receipt or checkpoint that the release signed.
+    fn verify_includes(&self, file: &[u8], flag: &str, saved: &str) {
+        let folder = self.stored.folder();
+        std::fs::write(folder.join("evidence.zip"), file).unwrap();
+
+        let report = yepiao(folder, &["verify", "evidence.zip", flag, saved, "--json"]);
+        let report: Value = serde_json::from_str(&report).unwrap();
+        assert_eq!(report["kept"][0]["outcome"], "included", "{report}");
+    }
+
+    /// Sends the cookie that the release set for `owner` or `initiator`.
+    fn resume(&self, who: &str) -> Value {
+        let cookie = self.stored.text(&format!("cookies/{who}"));
+        let response = self.service.send("GET", &self.public(&format!("{who}/resume")), &[("Cookie", &cookie)], b"");
+        assert_eq!(response.status_code, 200, "{}", response.as_str().unwrap());
+        serde_json::from_slice(response.as_bytes()).unwrap()
+    }
+
+    fn read_with_pass(&self, pass: &str, rest: &str) -> Value {
+        serde_json::from_slice(&self.send_with_pass(pass, "GET", &self.public(rest), &Value::Null)).unwrap()
+    }
+
+    /// The release's cookies and API token sign their holders in without a code.
+    fn check_remembered_sign_ins(&self) {
+        let owner = &self.resume("owner")["owners"][0];
+        let home = self.read_with_pass(owner["secret"].as_str().unwrap(), "owner/home");
+        assert_eq!(home["lists"][0]["id"], self.id("survey"), "{home}");
+        assert_eq!(home["issues"][0]["text"], "楼道的灯坏了。", "{home}");
+
+        let initiator = &self.resume("initiator")["pass"];
+        let petitions = self.read_with_pass(initiator["secret"].as_str().unwrap(), "initiator/petitions");
+        assert_eq!(petitions["items"][0]["id"], self.id("petition"));
+
+        let token = self.stored.text("passes/program");
+        self.service.post("/api/v1/sessions", &json!({ "login": "zuzhang", "password": token }));
+    }
+
+    /// The service still knows the release's receipt, and the board's log continues its checkpoint.
+    fn check_saved_evidence(&self) {
+        let receipt = BASE64_URL_SAFE_NO_PAD.encode(self.stored.text("evidence/survey.txt"));
+        let status = self.read_with_pass(&receipt, "receipt-status");
+        assert!(status["line"].is_string(), "{status}");
+
+        let survey = self.service.get(&self.public(&format!("lists/{}/evidence.zip", self.id("survey"))));
+        self.verify_includes(&survey, "--receipt", "evidence/survey.txt");
+
+        let entry = self.service.get(&self.public(&format!("board/{}/evidence", self.id("accounts"))));
+        self.verify_includes(&entry, "--checkpoint", "evidence/board.txt");
+    }
+
     /// Everybody is told what the release told them, with the passes that it gave them. Files have the same bytes.
     fn check_answers(&self) {
         let answers = self.released["answers"].as_array().unwrap();
@@ -136,9 +187,15 @@ impl<'s> Estate<'s> {
         let table = String::from_utf8(table).unwrap();
         assert!(table.contains("丁文华") && table.contains(VOTER.name), "{table}");
 
+        let file = self.chair.download(&self.path(&format!("{list}/evidence.zip")));
+        let end = self.verify_list(&file, &stored_line, "/receipts/0");
+        if self.stored.release.has_evidence {
+            assert_eq!(json!([end["joined"], end["size"]]), json!([0, 9]));
+            self.verify_includes(&file, "--receipt", "evidence/vote.txt");
+            return;
+        }
+
         // The seven stored lines have joined, and are proved from the upgrade on.
-        let end =
-            self.verify_list(&self.chair.download(&self.path(&format!("{list}/evidence.zip"))), &stored_line, "/receipts/0");
         assert_eq!(json!([end["joined"], end["size"]]), json!([7, 9]));
         let parse = |time: &Value| time.as_str().unwrap().parse::<jiff::Timestamp>().unwrap().as_millisecond();
         assert_eq!(end["proved_from"], parse(&closed["signed_end"]["proved_from"]));
@@ -159,7 +216,8 @@ impl<'s> Estate<'s> {
         assert_eq!(json!([seen["id"], seen["state"], seen["signed"]["people"]]), json!([self.id("petition"), "handed_in", 5]));
         let evidence = self.public(&format!("initiator/{petition}/evidence.zip"));
         let file = self.send_with_pass(&self.stored.text("passes/initiator"), "GET", &evidence, &Value::Null);
-        assert_eq!(self.verify_list(&file, &signed, "/receipt")["joined"], 4);
+        let joined = if self.stored.release.has_evidence { 0 } else { 4 };
+        assert_eq!(self.verify_list(&file, &signed, "/receipt")["joined"], joined);
     }
 
     fn answer_issue(&self) {
@@ -212,7 +270,14 @@ pub(crate) fn an_estate_goes_on_between_two_polls(stored: &Stored) {
     estate.sign_and_hand_in_petition();
     estate.answer_issue();
     estate.post_next_accounts();
-    estate.verify_stored_entry();
+
+    if stored.release.has_evidence {
+        estate.check_remembered_sign_ins();
+        estate.check_saved_evidence();
+    } else {
+        estate.verify_stored_entry();
+    }
+
     estate.sign_and_close_vote();
     estate.change_committee();
 }

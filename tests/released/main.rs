@@ -20,12 +20,14 @@ mod content;
 mod erasure;
 mod estate;
 mod interface;
+mod old_client;
 mod output;
 #[path = "../vectors/pack.rs"]
 mod pack;
 mod paths;
 mod poll;
 mod releases;
+mod round_trips;
 mod service;
 mod stored;
 
@@ -35,7 +37,7 @@ use serde_json::{Value, json};
 
 use estate::an_estate_goes_on_between_two_polls;
 use poll::{Poll, Trustee};
-use releases::{B8D6329, C2E1700F8, E0D8F23, RELEASES};
+use releases::{B8D6329, C2E1700F8, C77508635, E0D8F23, RELEASES};
 use service::{Service, program, yepiao};
 use stored::Stored;
 
@@ -207,6 +209,15 @@ stories! {
 
 stories! {
     c2e1700f8, C2E1700F8:
+    from_an_open_poll_to_its_result: "open",
+    from_the_published_roll_to_a_vote: "roll_published",
+    from_the_published_result_to_its_filing: "published",
+    from_the_filing_to_its_bundle: "filed",
+    an_estate_goes_on_between_two_polls: "estate",
+}
+
+stories! {
+    c77508635, C77508635:
     from_an_open_poll_to_its_result: "open",
     from_the_published_roll_to_a_vote: "roll_published",
     from_the_published_result_to_its_filing: "published",

@@ -1,8 +1,10 @@
 //! What commands print for programs (`--json`), held against what the release printed for the same files.
 
+use std::path::Path;
+
 use serde_json::Value;
 
-use super::releases::RELEASES;
+use super::releases::{RELEASES, Release};
 use super::service::program;
 use super::stored::unpacked;
 
@@ -46,31 +48,43 @@ pub(crate) fn differences_except(words: &[&str], old: &Value, new: &Value) -> Ve
     found
 }
 
-/// Runs the command where each release's files are; the file `printed` has what that release printed.
-fn judge(arguments: &[&str], code: i32, printed: &str) {
-    for release in RELEASES {
-        let folder = unpacked(release);
-        std::fs::write(folder.path().join("roll.csv"), include_str!("e0d8f23/output/roll.csv")).unwrap();
-        let out = program(folder.path(), arguments).output().unwrap();
-        assert_eq!(out.status.code(), Some(code), "{}", String::from_utf8_lossy(&out.stderr));
-        let old = serde_json::from_str(&release.output(printed)).unwrap();
-        let mut found = differences(&old, &serde_json::from_slice(&out.stdout).unwrap());
-        found.retain(|line| release.commit != "e0d8f23" || !line.starts_with(CORRECTED));
-        assert!(found.is_empty(), "{}, yepiao {}:\n{}", release.commit, arguments.join(" "), found.join("\n"));
-    }
+/// Runs a command among a release's files. The file `printed` has what that release printed.
+fn check_output(release: &Release, folder: &Path, command: &str, code: i32, printed: &str) {
+    let arguments: Vec<&str> = command.split(' ').collect();
+    let out = program(folder, &arguments).arg("--json").output().unwrap();
+    assert_eq!(out.status.code(), Some(code), "{}", String::from_utf8_lossy(&out.stderr));
+
+    let old = serde_json::from_str(&release.output(printed)).unwrap();
+    let mut found = differences(&old, &serde_json::from_slice(&out.stdout).unwrap());
+    found.retain(|line| release.commit != "e0d8f23" || !line.starts_with(CORRECTED));
+    assert!(found.is_empty(), "{}, yepiao {command}:\n{}", release.commit, found.join("\n"));
 }
 
 #[test]
 fn of_verify() {
-    let kept = ["--against", "closed.zip", "--checkpoint", "head", "--receipt", "receipt"];
-    let record = [&["verify", "record.zip", "--json"], kept.as_slice()].concat();
-    judge(&record, 0, "verify-record.json");
-    judge(&["verify", "record/people.bel", "--json"], 0, "verify-archive.json");
+    for release in RELEASES {
+        let folder = unpacked(release);
+        let check = |command, printed| check_output(release, folder.path(), command, 0, printed);
+
+        check("verify record.zip --against closed.zip --checkpoint head --receipt receipt", "verify-record.json");
+        check("verify record/people.bel", "verify-archive.json");
+
+        if release.has_evidence {
+            check("verify record.zip --extract extract", "verify-extract.json");
+            check("verify evidence/survey.zip --receipt evidence/survey.txt", "verify-list.json");
+            check("verify evidence/survey-full.zip --receipt evidence/survey.txt", "verify-list-full.json");
+            check("verify evidence/board.zip --checkpoint evidence/board.txt", "verify-board.json");
+        }
+    }
 }
 
 #[test]
 fn of_receipt_and_roll_check() {
-    let receipt = ["receipt", "receipt", "--poll", "record.zip", "--json"];
-    judge(&receipt, 0, "receipt.json");
-    judge(&["roll", "check", "roll.csv", "--json"], 1, "roll-check.json");
+    for release in RELEASES {
+        let folder = unpacked(release);
+        std::fs::write(folder.path().join("roll.csv"), include_str!("e0d8f23/output/roll.csv")).unwrap();
+
+        check_output(release, folder.path(), "receipt receipt --poll record.zip", 0, "receipt.json");
+        check_output(release, folder.path(), "roll check roll.csv", 1, "roll-check.json");
+    }
 }

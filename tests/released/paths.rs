@@ -5,23 +5,29 @@
 
 /// It is tested by being compiled.
 #[rustfmt::skip]
-#[allow(clippy::all, clippy::pedantic, clippy::panic, deprecated, unreachable_pub, unused_imports, unused_qualifications, reason = "generated")]
+#[allow(clippy::all, clippy::pedantic, clippy::panic, deprecated, unreachable_patterns, unreachable_pub, unused_imports, unused_qualifications, reason = "generated")]
 #[path = "e0d8f23/library.rs"]
 mod library_e0d8f23;
 /// It is tested by being compiled.
 #[rustfmt::skip]
-#[allow(clippy::all, clippy::pedantic, clippy::panic, deprecated, unreachable_pub, unused_imports, unused_qualifications, reason = "generated")]
+#[allow(clippy::all, clippy::pedantic, clippy::panic, deprecated, unreachable_patterns, unreachable_pub, unused_imports, unused_qualifications, reason = "generated")]
 #[path = "b8d6329/library.rs"]
 mod library_b8d6329;
 /// It is tested by being compiled.
 #[rustfmt::skip]
-#[allow(clippy::all, clippy::pedantic, clippy::panic, deprecated, unreachable_pub, unused_imports, unused_qualifications, reason = "generated")]
+#[allow(clippy::all, clippy::pedantic, clippy::panic, deprecated, unreachable_patterns, unreachable_pub, unused_imports, unused_qualifications, reason = "generated")]
 #[path = "2e1700f8/library.rs"]
 mod library_2e1700f8;
+/// It is tested by being compiled.
+#[rustfmt::skip]
+#[allow(clippy::all, clippy::pedantic, clippy::panic, deprecated, unreachable_patterns, unreachable_pub, unused_imports, unused_qualifications, reason = "generated")]
+#[path = "77508635/library.rs"]
+mod library_77508635;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::process::Command;
+use std::sync::LazyLock;
 
 use crate::interface;
 
@@ -35,7 +41,7 @@ struct Release {
     openapi: &'static [u8],
 }
 
-const RELEASES: [Release; 3] = [
+const RELEASES: [Release; 4] = [
     Release {
         commit: "e0d8f23",
         commands: include_str!("e0d8f23/commands.tsv"),
@@ -56,6 +62,13 @@ const RELEASES: [Release; 3] = [
         command_count: 36,
         problems: include_str!("2e1700f8/problems.tsv"),
         openapi: include_bytes!("2e1700f8/openapi.yaml.zst"),
+    },
+    Release {
+        commit: "77508635",
+        commands: include_str!("77508635/commands.tsv"),
+        command_count: 40,
+        problems: include_str!("77508635/problems.tsv"),
+        openapi: include_bytes!("77508635/openapi.yaml.zst"),
     },
 ];
 
@@ -129,46 +142,46 @@ fn check_commands(release: &Release) {
     assert!(broken.is_empty(), "no longer as in {}:\n{}", release.commit, broken.join("\n"));
 }
 
-fn document(text: &str) -> Value {
-    serde_norway::from_str(text).unwrap()
-}
+/// Today's OpenAPI document.
+pub(crate) static CURRENT_DOCUMENT: LazyLock<Value> =
+    LazyLock::new(|| serde_norway::from_str(&yepiao::api::openapi().unwrap()).unwrap());
+
+/// The OpenAPI documents of [`RELEASES`], in the same order.
+pub(crate) static RELEASED_DOCUMENTS: LazyLock<Vec<Value>> = LazyLock::new(|| {
+    let parse = |release: &Release| {
+        let yaml = ruzstd::decoding::StreamingDecoder::new(release.openapi).unwrap();
+        serde_norway::from_reader(yaml).unwrap()
+    };
+    RELEASES.iter().map(parse).collect()
+});
 
 #[test]
 fn every_request_and_answer_is_as_programs_know_it() {
-    let new = document(&yepiao::api::openapi().unwrap());
-    for release in &RELEASES {
-        let mut old = String::new();
-        std::io::Read::read_to_string(&mut ruzstd::decoding::StreamingDecoder::new(release.openapi).unwrap(), &mut old).unwrap();
-        let broken = interface::differences(&document(&old), &new);
+    for (release, old) in RELEASES.iter().zip(RELEASED_DOCUMENTS.iter()) {
+        let broken = interface::differences(old, &CURRENT_DOCUMENT);
         assert!(broken.is_empty(), "no longer as in {}:\n{}", release.commit, broken.join("\n"));
     }
 }
 
-/// All lines of the sources in a folder.
-fn lines(folder: &Path, found: &mut Vec<String>) {
-    for entry in std::fs::read_dir(folder).unwrap() {
-        let path = entry.unwrap().path();
-        if path.is_dir() {
-            lines(&path, found);
-        } else {
-            found.extend(std::fs::read_to_string(path).unwrap().lines().map(str::to_owned));
-        }
-    }
-}
+/// The files whose `refusals!` tables have rows of the form `(status, "code", texts)`.
+const PROBLEM_TABLES: [&str; 2] = ["crates/api/src/http/problem.rs", "crates/flows/src/base/refusal.rs"];
 
 #[test]
 fn every_problem_keeps_its_status_and_code() {
-    let mut sources = Vec::new();
-    lines(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/api"), &mut sources);
-    lines(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src/flows"), &mut sources);
-    let is_there = |problem: &&str| {
-        let (status, code) = problem.split_once('\t').unwrap();
-        let code = format!("\"{code}\"");
-        sources.iter().any(|line| line.contains(status) && line.contains(&code))
-    };
-    let gone: Vec<&str> =
-        RELEASES.iter().flat_map(|release| release.problems.lines()).filter(|problem| !is_there(problem)).collect();
-    assert!(gone.is_empty(), "no line in src/api or src/flows gives these a status and a code:\n{}", gone.join("\n"));
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let sources = PROBLEM_TABLES.map(|file| std::fs::read_to_string(root.join(file)).unwrap()).concat();
+    let current: BTreeSet<String> = sources
+        .split('(')
+        .filter_map(|row| {
+            let (status, rest) = row.split_once(',')?;
+            let (code, _) = rest.trim_start().strip_prefix('"')?.split_once('"')?;
+            Some(format!("{}\t{code}", status.trim()))
+        })
+        .collect();
+
+    let released = RELEASES.iter().flat_map(|release| release.problems.lines());
+    let gone: Vec<&str> = released.filter(|problem| !current.contains(*problem)).collect();
+    assert!(gone.is_empty(), "no row in {PROBLEM_TABLES:?} has this status and code:\n{}", gone.join("\n"));
 }
 
 /// A small document with one change: what is said of it.

@@ -19,6 +19,8 @@ pub(crate) struct Release {
     pub(crate) turnout: u64,
     /// The places among the slips of two who had not voted at `open`.
     pub(crate) absent: [usize; 2],
+    /// Whether it signed boards and lists. Such a release also issued cookies and API tokens.
+    pub(crate) has_evidence: bool,
 }
 
 pub(crate) static E0D8F23: Release = Release {
@@ -29,6 +31,7 @@ pub(crate) static E0D8F23: Release = Release {
     early_turnout: 39,
     turnout: 922,
     absent: [800, 801],
+    has_evidence: false,
 };
 
 pub(crate) static B8D6329: Release = Release {
@@ -44,6 +47,7 @@ pub(crate) static B8D6329: Release = Release {
     early_turnout: 3,
     turnout: 18,
     absent: [22, 23],
+    has_evidence: false,
 };
 
 /// A name cannot begin with a digit.
@@ -61,9 +65,27 @@ pub(crate) static C2E1700F8: Release = Release {
     early_turnout: 3,
     turnout: 18,
     absent: [22, 23],
+    has_evidence: false,
 };
 
-pub(crate) static RELEASES: [&Release; 3] = [&E0D8F23, &B8D6329, &C2E1700F8];
+pub(crate) static C77508635: Release = Release {
+    commit: "77508635",
+    files: LazyLock::new(|| pack::files(include_bytes!("77508635/poll.tar.zst"))),
+    times: &[
+        ("roll_published", "2026-06-01T01:00:08Z"),
+        ("open", "2026-07-08T01:01:18Z"),
+        ("published", "2026-07-16T01:01:25Z"),
+        ("filed", "2026-07-25T01:01:26Z"),
+        ("estate", "2026-08-11T01:01:32Z"),
+    ],
+    voters: 24,
+    early_turnout: 3,
+    turnout: 18,
+    absent: [22, 23],
+    has_evidence: true,
+};
+
+pub(crate) static RELEASES: [&Release; 4] = [&E0D8F23, &B8D6329, &C2E1700F8, &C77508635];
 
 impl Release {
     /// A file of its folder `output`.

@@ -13,6 +13,9 @@ use super::stored::{ORIGIN, Stored};
 /// Of every account.
 const PASSWORD: &str = "four-words-nobody-guesses";
 
+/// Ends a test that hangs. It is far longer than any step takes on a busy machine.
+const HANG_SECONDS: u64 = 600;
+
 /// The program in this folder, in English, with nothing in its environment.
 pub(crate) fn program(folder: &Path, arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
@@ -30,17 +33,17 @@ pub(crate) fn yepiao(folder: &Path, arguments: &[&str]) -> String {
     said
 }
 
-/// Looks again until there is something, a minute at most.
+/// Looks again until there is something.
 #[track_caller]
 pub(crate) fn waits<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
     let begun = Instant::now();
-    while begun.elapsed() < Duration::from_secs(60) {
+    while begun.elapsed() < Duration::from_secs(HANG_SECONDS) {
         if let Some(found) = look() {
             return found;
         }
         std::thread::sleep(Duration::from_millis(50));
     }
-    panic!("{what} did not come in a minute");
+    panic!("{what} did not come in {HANG_SECONDS} seconds");
 }
 
 /// The service on a database. Dropped, it ends.
@@ -75,7 +78,7 @@ impl Service {
 
     pub(crate) fn send(&self, method: &str, path: &str, headers: &[(&str, &str)], body: &[u8]) -> minreq::Response {
         let method = minreq::Method::Custom(method.into());
-        let request = minreq::Request::new(method, format!("{}{path}", self.url)).with_timeout(60).with_body(body);
+        let request = minreq::Request::new(method, format!("{}{path}", self.url)).with_timeout(HANG_SECONDS).with_body(body);
         headers.iter().fold(request, |request, (name, value)| request.with_header(*name, *value)).send().unwrap()
     }
 
@@ -131,9 +134,8 @@ impl<'s> Person<'s> {
         *self.token.borrow_mut() = session["access_token"].as_str().unwrap().to_owned();
     }
 
-    /// A request that has to succeed.
-    #[track_caller]
-    pub(crate) fn send(&self, method: &str, path: &str, headers: &[(&str, &str)], body: &[u8]) -> minreq::Response {
+    /// A request that may fail.
+    pub(crate) fn try_send(&self, method: &str, path: &str, headers: &[(&str, &str)], body: &[u8]) -> minreq::Response {
         let once = || {
             let bearer = format!("Bearer {}", self.token.borrow());
             // A file says itself what it is.
@@ -146,6 +148,13 @@ impl<'s> Person<'s> {
             self.signs_in();
             answer = once();
         }
+        answer
+    }
+
+    /// A request that has to succeed.
+    #[track_caller]
+    pub(crate) fn send(&self, method: &str, path: &str, headers: &[(&str, &str)], body: &[u8]) -> minreq::Response {
+        let answer = self.try_send(method, path, headers, body);
         let said = String::from_utf8_lossy(answer.as_bytes());
         assert!((200..300).contains(&answer.status_code), "{method} {path}: {said}");
         answer

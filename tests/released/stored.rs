@@ -41,7 +41,7 @@ pub(crate) fn unpacked(release: &Release) -> TempDir {
     for record in ["record", "closed"] {
         let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
         for name in std::str::from_utf8(&release.files[&format!("{record}.order")]).unwrap().lines() {
-            zip.start_file(name, SimpleFileOptions::default()).unwrap();
+            zip.start_file(name, SimpleFileOptions::default().compression_level(Some(1))).unwrap();
             zip.write_all(&release.files[&format!("{record}/{name}")]).unwrap();
         }
         fs::write(folder.path().join(format!("{record}.zip")), zip.finish().unwrap().into_inner()).unwrap();
