@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import vue from '@vitejs/plugin-vue';
 import type { Plugin } from 'vite';
-import { defineConfig } from 'vitest/config';
+import { defineConfig } from 'vite';
 import { assembly } from './tools/assembly.ts';
 
 /**
@@ -46,11 +46,4 @@ export default defineConfig({
   },
   // Hints for bundlers are of no use in a finished worker; licences stay. Safari 14 has no modules in workers.
   worker: { format: 'iife', plugins: () => [assembly()], rolldownOptions: { output: { intro: '"use strict";', comments: { legal: true, annotation: false, jsdoc: false } } } },
-  test: {
-    include: ['test/**/*.test.ts'],
-    exclude: ['test/browser/**'],
-    // A machine with much else to do takes long over proofs. A test that hangs is still ended.
-    testTimeout: 120_000,
-    hookTimeout: 120_000,
-  },
 });

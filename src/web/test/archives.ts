@@ -1,4 +1,5 @@
 /** Archives and records that others made: the reference archives, and those that `tests/vectors/README.md` describes. */
+import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import * as zlib from 'node:zlib';
@@ -23,8 +24,9 @@ function decompressOnce(packed: Uint8Array): Uint8Array {
   if (!existsSync(kept)) {
     mkdirSync(folder, { recursive: true });
     // Under another name first: a test beside this one must not read half a file.
-    writeFileSync(`${kept}.${process.pid}`, decompress(packed));
-    renameSync(`${kept}.${process.pid}`, kept);
+    const fresh = `${kept}.${randomUUID()}`;
+    writeFileSync(fresh, decompress(packed));
+    renameSync(fresh, kept);
   }
   const { buffer, byteOffset, length } = readFileSync(kept);
   return new Uint8Array(buffer, byteOffset, length);

@@ -112,8 +112,10 @@ function sessions(): object[] {
   });
 }
 
+const ATTACKED = refused();
+
 it('the file is what is made here', () => {
-  const { election: text, good, all } = refused();
+  const { election: text, good, all } = ATTACKED;
   const made = {
     election_private_key: PRIVATE_KEY.toString(),
     private_credential: SLIPS[0],
@@ -132,7 +134,7 @@ it('the file is what is made here', () => {
 });
 
 describe('every attack is seen for what it is', () => {
-  const { all } = refused();
+  const { all } = ATTACKED;
   const faults = new Map(all.map(({ name, fault }) => [name, fault]));
   it.each([
     ['two votes for one answer', 'answers[0].individual_proofs[2]: the proof is false'],
@@ -168,7 +170,7 @@ describe('every attack is seen for what it is', () => {
 });
 
 it('every byte of a ballot counts', () => {
-  const { election: text, good } = refused();
+  const { election: text, good } = ATTACKED;
   const parsed = Election.parse(utf8(text));
   const bytes = utf8(good);
   // One place in each stretch of 40 bytes: every field is hit.

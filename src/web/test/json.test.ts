@@ -120,7 +120,7 @@ describe('texts of bytes', () => {
     for (const wrong of ['0', 'AA', '0g', ' 00']) expect(fromHex(wrong), wrong).toBeUndefined();
     expect(fromHex('00', 2)).toBeUndefined();
     const long = new Uint8Array(100_000).fill(7);
-    expect(fromBase64(base64(long))).toEqual(long);
+    expect(Buffer.compare(fromBase64(base64(long)) as Uint8Array, long)).toBe(0);
   });
 
   it('are UTF-8 or nothing', () => {
