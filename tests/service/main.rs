@@ -34,11 +34,14 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 const _: Option<&str> = option_env!("YEPIAO_UNOPTIMISED_TESTS");
 
 /// Runs each of these functions of a [`support::server::Server`] as two tests, one on each engine. Those behind `with pages:`
-/// need the built pages.
+/// need the built pages, and those behind `at scale:` are left to CI.
 #[macro_export]
 macro_rules! stories {
     (with pages: $($name:ident),+ $(,)?) => {
         $($crate::stories!(@one $name, #[ignore = "needs the pages"] "needs the pages; needs PostgreSQL");)+
+    };
+    (at scale: $($name:ident),+ $(,)?) => {
+        $($crate::stories!(@one $name, #[ignore = "tests scale"] "tests scale; needs PostgreSQL");)+
     };
     ($($name:ident),+ $(,)?) => {
         $($crate::stories!(@one $name, "needs PostgreSQL");)+

@@ -1,11 +1,10 @@
 //! The log of sign-ins, and signing out everywhere else.
 
-use std::time::{Duration, Instant};
-
 use serde_json::{Value, json};
 
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};
+use crate::support::wait::wait_for;
 
 fn entries(reader: &Person<'_>, path: &str) -> Vec<Value> {
     reader.get(path).ok(200)["items"].as_array().unwrap().clone()
@@ -36,11 +35,8 @@ fn sign_ins_failures_and_lock_outs_are_kept_for_six_months(server: &Server) {
     (0..6).for_each(|_| server.wait(183 * 86_400 / 6));
     assert_eq!(entries(&server.signs_in(&operator.login, PASSWORD), &of_chair).len(), 6);
     server.wait(2 * 86_400);
-    let (operator, began) = (server.signs_in(&operator.login, PASSWORD), Instant::now());
-    while !entries(&operator, &of_chair).is_empty() {
-        assert!(began.elapsed() < Duration::from_secs(120), "old entries are not erased");
-        std::thread::sleep(Duration::from_millis(50));
-    }
+    let operator = server.signs_in(&operator.login, PASSWORD);
+    wait_for("old entries are erased", || entries(&operator, &of_chair).is_empty());
     assert_eq!(entries(&operator, "/api/v1/me/sign-ins").len(), 2);
 }
 

@@ -1,12 +1,15 @@
 //! `openapi.yaml` is what the routes say, no more and no less.
 
 use std::collections::BTreeSet;
+use std::sync::LazyLock;
 
 use serde_json::Value;
 
 /// The document as JSON.
 pub(crate) fn document() -> Value {
-    serde_norway::from_str(&yepiao::api::openapi().unwrap()).unwrap()
+    static DOCUMENT: LazyLock<Value> = LazyLock::new(|| serde_norway::from_str(&yepiao::api::openapi().unwrap()).unwrap());
+
+    DOCUMENT.clone()
 }
 
 /// Every operation: path, method in capitals, what is said about it.

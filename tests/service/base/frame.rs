@@ -2,7 +2,6 @@
 
 use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
-use std::time::{Duration, Instant};
 
 use serde_json::json;
 use yepiao::api::Rates;
@@ -10,6 +9,7 @@ use yepiao::api::Rates;
 use crate::owners::claims;
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Server};
+use crate::support::wait::{HANG_LIMIT, wait_for};
 
 fn it_lives_is_ready_and_counts(server: &Server) {
     assert_eq!(server.get("/health/live").ok(200)["status"], "up");
@@ -198,7 +198,7 @@ stories!(
 fn a_graceful_stop_answers_what_was_begun() {
     let server = Server::of_the_program(None);
     let mut stream = TcpStream::connect(server.address()).unwrap();
-    stream.set_read_timeout(Some(Duration::from_secs(30))).unwrap();
+    stream.set_read_timeout(Some(HANG_LIMIT)).unwrap();
     let body = json!({ "login": "nobody", "password": "wrong password" }).to_string();
     let (first, rest) = body.split_at(10);
     let head = "POST /api/v1/sessions HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nConnection: close\r\n";
@@ -210,11 +210,7 @@ fn a_graceful_stop_answers_what_was_begun() {
     stream.write_all(first.as_bytes()).unwrap();
     server.get("/health/live").ok(200);
     server.told_to_stop();
-    let begun = Instant::now();
-    while TcpStream::connect(server.address()).is_ok() {
-        assert!(begun.elapsed() < Duration::from_secs(20), "it goes on taking connections");
-        std::thread::sleep(Duration::from_millis(20));
-    }
+    wait_for("it takes no more connections", || TcpStream::connect(server.address()).is_err());
     stream.write_all(rest.as_bytes()).unwrap();
     let mut answer = String::new();
     stream.read_to_string(&mut answer).unwrap();
@@ -228,7 +224,7 @@ fn what_is_no_http_is_answered_as_the_document_says() {
     let server = Server::on_sqlite();
     let says = |request: &[u8]| {
         let mut stream = TcpStream::connect(server.address()).unwrap();
-        stream.set_read_timeout(Some(Duration::from_secs(30))).unwrap();
+        stream.set_read_timeout(Some(HANG_LIMIT)).unwrap();
         stream.write_all(request).unwrap();
         let mut answer = String::new();
         // It closes by itself.

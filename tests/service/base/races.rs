@@ -1,8 +1,6 @@
 //! Two at once on PostgreSQL, where transactions run beside one another. A story that must not depend on luck holds a row itself, lets a
 //! request run into it, and changes meanwhile what the request relies on.
 
-use std::time::{Duration, Instant};
-
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::BigInt;
 use diesel::{Connection as _, PgConnection, QueryableByName, RunQueryDsl as _};
@@ -10,6 +8,7 @@ use serde_json::json;
 
 use crate::support::cluster::Database;
 use crate::support::server::{Answer, PASSWORD, Server, program};
+use crate::support::wait::wait_for;
 
 const OTHER: &str = "秋天的湖光也好看2021";
 
@@ -35,17 +34,12 @@ pub(crate) fn meet<T: Send>(server: &Server, holds: &str, asking: usize, ask: im
     connection.batch_execute(&format!("BEGIN; {holds}")).unwrap();
     std::thread::scope(|scope| {
         let asked: Vec<_> = (0..asking).map(|_| scope.spawn(&ask)).collect();
-        let begun = Instant::now();
         let waiting =
             "SELECT count(*) AS count FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
-        loop {
+        wait_for("each request is blocked or answered", || {
             let answered = asked.iter().filter(|one| one.is_finished()).count();
-            if usize::try_from(count(server, waiting)).unwrap() + answered >= asking {
-                break;
-            }
-            assert!(begun.elapsed() < Duration::from_secs(25), "nobody waits");
-            std::thread::sleep(Duration::from_millis(10));
-        }
+            usize::try_from(count(server, waiting)).unwrap() + answered >= asking
+        });
         connection.batch_execute(&format!("{meanwhile}; COMMIT")).unwrap();
         asked.into_iter().map(|one| one.join().unwrap()).collect()
     })

@@ -199,30 +199,29 @@ fn whether_somebody_is_on_the_roll_shows_neither_in_words_nor_in_time(server: &S
         let fields: Vec<String> = answer.ok(202).as_object().unwrap().keys().cloned().collect();
         (took, fields)
     };
-    let (mut on, mut off): (Vec<Duration>, Vec<Duration>) = (Vec::new(), Vec::new());
+    let mut on_roll = Duration::MAX;
+    let mut off_roll = [Duration::MAX; 2];
     ask("199", "没有此人");
     for (room, name, phone) in OWNERS {
         if phone.is_empty() {
             continue;
         }
         let (took, fields) = ask(room, name);
-        on.push(took);
+        on_roll = on_roll.min(took);
         // A wrong name, and a room that there is not.
-        for (room, name) in [(room, "没有此人"), ("9".repeat(3).as_str(), name)] {
+        for (fastest, (room, name)) in off_roll.iter_mut().zip([(room, "没有此人"), ("999", name)]) {
             let (took, same) = ask(room, name);
             assert_eq!(same, fields);
-            off.push(took);
+            *fastest = took.min(*fastest);
         }
     }
-    let median = |mut times: Vec<Duration>| {
-        times.sort_unstable();
-        times[times.len() / 2]
-    };
-    let (on, off) = (median(on), median(off));
-    // Generous, because the machine does other things too: what this finds is a message that is sent while somebody waits, or a
-    // roll that is opened for some only.
+
+    // The fastest answers are compared, because a busy machine can only add time. This finds a message that is sent while
+    // somebody waits, or a roll that is opened for some requests only.
     let bound = |time: Duration| time * 3 + Duration::from_millis(40);
-    assert!(on < bound(off) && off < bound(on), "{on:?} on the roll, {off:?} not");
+    for off_roll in off_roll {
+        assert!(on_roll < bound(off_roll) && off_roll < bound(on_roll), "{on_roll:?} on the roll, {off_roll:?} not");
+    }
 }
 
 stories!(

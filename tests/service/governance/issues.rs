@@ -6,7 +6,8 @@ use crate::base::privacy::nowhere;
 use crate::stories;
 use crate::support::pictures::{GPS, contains, photo};
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
-use crate::upkeep::retention::{count_rows, wait_days, wait_for};
+use crate::support::wait::wait_for;
+use crate::upkeep::retention::{count_rows, wait_days};
 
 const NAME: &str = "慕容晓月";
 const ROOM: &str = "8-1-601";

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::named_lists::{Estate, counted, id_number, merge, name_of, phone_of};
 use crate::stories;
 use crate::support::server::{Answer, Server};
-use crate::upkeep::retention::wait_for;
+use crate::support::wait::wait_for;
 use crate::voting::annexes::pdf;
 use crate::voting::casting::world::alter;
 

@@ -15,7 +15,7 @@ use crate::base::privacy::nowhere;
 use crate::owners::large::execute;
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Server, program};
-use crate::upkeep::retention::wait_for;
+use crate::support::wait::wait_for;
 
 fn text(value: &Value) -> &str {
     value.as_str().unwrap()

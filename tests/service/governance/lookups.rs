@@ -9,9 +9,9 @@ use super::petitions;
 use crate::owners::large::execute;
 use crate::stories;
 use crate::support::server::{PASSWORD, Server, program};
+use crate::support::wait::wait_for;
 use crate::upkeep::keys::read_key;
 use crate::upkeep::rehearsal::tables;
-use crate::upkeep::retention::wait_for;
 
 const SPOIL_NEIGHBOUR: &str = "UPDATE roll_units SET content = 'spoiled' WHERE room = '102';";
 

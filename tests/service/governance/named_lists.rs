@@ -8,8 +8,9 @@ use yepiao::crypto::hash::Digest;
 use crate::stories;
 use crate::support::pictures::{PAPER, contains};
 use crate::support::server::{Answer, Person, Server};
+use crate::support::wait::wait_for;
 use crate::upkeep::rehearsal::tables;
-use crate::upkeep::retention::{wait_days, wait_for};
+use crate::upkeep::retention::wait_days;
 use crate::voting::annexes::attach;
 use crate::voting::casting::remote::came;
 

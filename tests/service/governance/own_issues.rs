@@ -7,7 +7,7 @@ use crate::stories;
 use crate::support::election::{Election, OWNERS, unit};
 use crate::support::owner::Browser;
 use crate::support::server::{Answer, Server};
-use crate::upkeep::retention::wait_for;
+use crate::support::wait::wait_for;
 use crate::voting::casting::remote::came;
 
 /// An owner of [`OWNERS`] who has signed in.

@@ -6,7 +6,7 @@ use crate::governance::named_lists::{counted, id_number, merge};
 use crate::governance::petitions::{CHAIRS_PHONE, Estate, Opened, name_of, owner, phone_of, roll};
 use crate::stories;
 use crate::support::server::{Person, Server};
-use crate::upkeep::retention::wait_for;
+use crate::support::wait::wait_for;
 
 const CO_OWNER: &str = "欧阳";
 

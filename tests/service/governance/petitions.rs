@@ -7,8 +7,9 @@ use crate::base::privacy::nowhere;
 use crate::governance::named_lists::{counted, id_number, merge};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
+use crate::support::wait::wait_for;
 use crate::upkeep::rehearsal::tables;
-use crate::upkeep::retention::{wait_days, wait_for};
+use crate::upkeep::retention::wait_days;
 use crate::voting::casting::world::{alter, is_told_of};
 
 pub(super) const CHAIRS_PHONE: &str = "13904319999";

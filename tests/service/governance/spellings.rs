@@ -10,7 +10,7 @@ use crate::governance::petitions::{self, with_code};
 use crate::stories;
 use crate::support::election::{Election, form};
 use crate::support::server::{Answer, Server};
-use crate::upkeep::retention::wait_for;
+use crate::support::wait::wait_for;
 use crate::voting::polls::{ROLL, Stage, matter};
 
 const COUPLES_PHONE: &str = "19900010004";

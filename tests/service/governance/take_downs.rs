@@ -10,7 +10,8 @@ use crate::governance::petitions::with_code;
 use crate::governance::{meetings, terms};
 use crate::stories;
 use crate::support::server::{Answer, Person, Server};
-use crate::upkeep::retention::{wait_days, wait_for};
+use crate::support::wait::wait_for;
+use crate::upkeep::retention::wait_days;
 use crate::voting::annexes::{attach, pdf};
 
 const ACCUSATION: &str = "司马贪了钱，电话13904319876";

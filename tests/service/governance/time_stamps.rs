@@ -8,7 +8,7 @@ use crate::governance::named_lists::Estate;
 use crate::support::cluster::Database;
 use crate::support::server::{PASSWORD, Server, program};
 use crate::support::stamp_authority::{Mood, StampAuthority};
-use crate::upkeep::retention::wait_for;
+use crate::support::wait::wait_for;
 use crate::voting::time_stamps::{find_commands, find_doctors_line};
 
 fn post_notice(estate: &Estate<'_>, title: &str) -> Value {

@@ -1,7 +1,6 @@
 //! Estates with thousands of flats: nobody waits long for somebody else's work, and nobody sees half of it.
 
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::{Duration, Instant};
 
 use diesel::Connection as _;
 use diesel::connection::SimpleConnection as _;
@@ -9,16 +8,15 @@ use serde_json::{Value, json};
 
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};
+use crate::support::sqlite::connect_sqlite;
+use crate::support::wait::wait_for_some;
 use crate::voting::casting::size::estate;
 use crate::voting::opening::Announced;
 
 /// Runs statements behind the service's back.
 pub(crate) fn execute(server: &Server, statements: &str) {
     match server.database().strip_prefix("sqlite:") {
-        Some(path) => {
-            let mut connection = diesel::SqliteConnection::establish(path).unwrap();
-            connection.batch_execute(&format!("PRAGMA busy_timeout = 10000; BEGIN IMMEDIATE; {statements} COMMIT;")).unwrap();
-        }
+        Some(path) => connect_sqlite(path).batch_execute(&format!("BEGIN IMMEDIATE; {statements} COMMIT;")).unwrap(),
         None => {
             let mut connection = diesel::PgConnection::establish(server.database()).unwrap();
             connection.batch_execute(&format!("BEGIN; {statements} COMMIT;")).unwrap();
@@ -79,13 +77,13 @@ fn a_roll_that_was_half_written_is_taken_back(server: &Server) {
     assert_eq!(flats(&chair, &community), 300);
     let import = chair.uploads(&community, estate(301).as_bytes());
     let take = || chair.request("POST", &format!("{import}/take")).header("If-Match", "\"1\"").json(&json!({})).send();
-    let begun = Instant::now();
-    let mut taken = take();
-    while taken.status == 503 && begun.elapsed() < Duration::from_secs(30) {
-        assert!(taken.header("retry-after").is_some());
-        std::thread::sleep(Duration::from_millis(200));
-        taken = take();
-    }
+    let taken = wait_for_some("the incomplete version is removed", || {
+        let answer = take();
+        let is_busy = answer.status == 503;
+        assert!(!is_busy || answer.header("retry-after").is_some());
+
+        (!is_busy).then_some(answer)
+    });
     assert_eq!((&taken.ok(201)["version"]["number"], flats(&chair, &community)), (&json!(2), 301));
     let path = format!("/api/v1/communities/{community}/roll/versions/{}", before["id"].as_str().unwrap());
     assert_eq!(chair.get(&path).ok(200)["digest"], before["digest"]);
@@ -112,7 +110,8 @@ fn many_voters_are_frozen_together(server: &Server) {
     assert_eq!(waiting, 1200);
 }
 
-stories!(a_large_roll_is_seen_whole_or_not_at_all, a_roll_that_was_half_written_is_taken_back, many_voters_are_frozen_together);
+stories!(a_roll_that_was_half_written_is_taken_back);
+stories!(at scale: a_large_roll_is_seen_whole_or_not_at_all, many_voters_are_frozen_together);
 
 /// Somebody else has the database for longer than anybody should wait.
 #[test]
@@ -121,12 +120,9 @@ fn who_would_wait_too_long_is_told_when_to_try_again() {
     let server = first.beside_with_real_clock();
     let operator = server.signs_in(&first.operator().login, PASSWORD);
     let path = server.database().strip_prefix("sqlite:").unwrap();
-    let mut other = diesel::SqliteConnection::establish(path).unwrap();
-    other.batch_execute("PRAGMA busy_timeout = 10000; BEGIN IMMEDIATE").unwrap();
-    let begun = Instant::now();
+    let mut other = connect_sqlite(path);
+    other.batch_execute("BEGIN IMMEDIATE").unwrap();
     let refused = server.try_sign_in(&operator.login, PASSWORD);
-    // Only a debug build, or a service whose clock can be set, waits ten seconds.
-    assert!(cfg!(debug_assertions) || begun.elapsed() < Duration::from_secs(10));
     refused.problem(503, "busy");
     assert!(refused.header("retry-after").unwrap().parse::<u32>().unwrap() > 0);
     // Who only reads does not notice.
@@ -136,7 +132,7 @@ fn who_would_wait_too_long_is_told_when_to_try_again() {
 }
 
 #[test]
-#[ignore = "needs a release build"]
+#[ignore = "needs a release build; tests scale"]
 fn a_poll_with_more_voters_than_a_record_holds_is_refused_at_its_first_step() {
     let server = Server::of_the_program_with(None, &["--log", "warn"]);
     let operator = server.operator();

@@ -1,13 +1,13 @@
 //! Messages to phones, from the request to the phone: each story has a gateway of its own.
 
 use std::collections::BTreeSet;
-use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
 use crate::support::cluster::Database;
 use crate::support::gateway::{Gateway, GatewayKey, Reply};
 use crate::support::server::{Answer, PASSWORD, Person, Server, program};
+use crate::support::wait::{Job, retry, wait_for, wait_for_round};
 use crate::voting::casting::world::alter;
 
 const PHONE: &str = "13804312345";
@@ -62,17 +62,13 @@ fn list(chair: &Person<'_>, community: &str) -> Vec<Value> {
 /// Asks until the only message is in this state.
 #[track_caller]
 fn becomes(chair: &Person<'_>, community: &str, state: &str) -> Value {
-    let begun = Instant::now();
-    loop {
+    retry(|| {
         let mut all = list(chair, community);
         assert_eq!(all.len(), 1);
+
         let message = all.remove(0);
-        if message["state"] == state {
-            return message;
-        }
-        assert!(begun.elapsed() < Duration::from_secs(30), "{message}");
-        std::thread::sleep(Duration::from_millis(20));
-    }
+        if message["state"] == state { Ok(message) } else { Err(format!("not {state}: {message}")) }
+    })
 }
 
 pub(crate) fn reports(server: &Server, id: &str, state: &str) -> Answer {
@@ -190,6 +186,7 @@ gateway_stories! {
         let chair = server.signs_in(&chair.login, PASSWORD);
         assert_eq!(becomes(&chair, &community, "failed")["because"], "attempts");
         server.wait(24 * 3600);
+        wait_for_round(&[server], &[Job::Sms]);
         gateway.is_quiet();
     }
 
@@ -203,6 +200,7 @@ gateway_stories! {
         reports(server, &id, "delivered").ok(204);
         assert_eq!(becomes(&chair, &community, "failed")["because"], "refused");
         server.wait(3600);
+        wait_for_round(&[server], &[Job::Sms]);
         gateway.is_quiet();
     }
 
@@ -216,6 +214,7 @@ gateway_stories! {
         let minutes = (morning.as_second() - server.now().as_second()) / 60;
         assert!((650..=660).contains(&minutes), "{minutes}");
         server.wait_until(7);
+        wait_for_round(&[server], &[Job::Sms]);
         gateway.is_quiet();
         let chair = server.signs_in(&chair.login, PASSWORD);
         assert_eq!(list(&chair, &community)[0]["state"], "waiting");
@@ -251,11 +250,7 @@ gateway_stories! {
         let received: Vec<String> = (0..40).map(|_| gateway.next().id()).collect();
         assert_eq!(received.iter().cloned().collect::<BTreeSet<_>>(), ids, "each once");
         let chair = server.signs_in(&chair.login, PASSWORD);
-        let begun = Instant::now();
-        while list(&chair, &community).iter().any(|message| message["state"] != "accepted") {
-            assert!(begun.elapsed() < Duration::from_secs(30));
-            std::thread::sleep(Duration::from_millis(20));
-        }
+        wait_for("all are accepted", || list(&chair, &community).iter().all(|message| message["state"] == "accepted"));
         gateway.is_quiet();
     }
 

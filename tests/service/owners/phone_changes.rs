@@ -8,7 +8,7 @@ use crate::owners::claims::{of, submit};
 use crate::stories;
 use crate::support::election::{self, Election, form};
 use crate::support::server::{Answer, Person, Server};
-use crate::upkeep::retention::wait_for;
+use crate::support::wait::wait_for;
 use crate::voting::casting::remote::came;
 use crate::voting::casting::world::is_told_of;
 use crate::voting::opening::Announced;
@@ -348,6 +348,7 @@ fn the_old_number_is_told_once_a_day_and_only_with_the_fourth_templates() {
 }
 
 #[test]
+#[ignore = "tests scale"]
 fn an_import_that_changes_thousands_of_numbers_neither_empties_the_account_nor_silences_a_correction() {
     let server = serve_with_templates("4");
     let estate = Estate::new(&server);

@@ -52,7 +52,13 @@ fn a_power_cut_in_an_import_leaves_the_old_version_whole(postgres: Option<Databa
     let login = chair.login.clone();
     let mut whole = chair.takes(&community, estate(900, 0).as_bytes());
     let mut cut = 0;
-    for (round, millis) in (1_u32..).zip([5_u64, 40, 120, 300]) {
+    // A busy machine can delay every cut until the import is over. The remaining rounds then cut at once.
+    let delays = [5_u64, 40, 120, 300].into_iter().chain([0; 20]);
+    for (round, millis) in (1_u32..).zip(delays) {
+        if millis == 0 && cut > 0 {
+            break;
+        }
+
         let chair = server.signs_in(&login, PASSWORD);
         let import = chair.uploads(&community, estate(900, round).as_bytes());
         let answer = std::thread::scope(|scope| {

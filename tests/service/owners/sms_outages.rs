@@ -7,10 +7,11 @@ use std::sync::{Arc, Barrier};
 use serde_json::{Value, json};
 
 use crate::owners::messages::reports;
-use crate::owners::sms_providers::{count_rows, wait_for};
+use crate::owners::sms_providers::count_rows;
 use crate::support::cluster::Database;
 use crate::support::gateway::{Gateway, Reply};
 use crate::support::server::{Person, Server};
+use crate::support::wait::wait_for;
 
 pub(super) fn show_state(server: &Server) -> Value {
     server.get("/api/v1/public/sms").ok(200)
@@ -57,7 +58,7 @@ impl<'s> Estate<'s> {
 
     #[track_caller]
     fn wait_for_finding(&self, start: &str) {
-        wait_for(start, || self.read_finding("recent messages").starts_with(start).then_some(()));
+        wait_for(start, || self.read_finding("recent messages").starts_with(start));
     }
 
     /// Whether owners are told that SMS are out, and whether the chair is.
@@ -78,7 +79,7 @@ impl<'s> Estate<'s> {
     #[track_caller]
     fn wait_for_attempts(&self, outcome: &str, count: u32) {
         let name = format!("yepiao_messages_total{{outcome=\"{outcome}\"");
-        wait_for(&name, || (self.read_metric(&name) >= count).then_some(()));
+        wait_for(&name, || self.read_metric(&name) >= count);
     }
 }
 
@@ -108,7 +109,7 @@ fn the_end_of_an_outage_withdraws_its_advice_and_is_posted() {
     estate.ask_for_codes(0..8);
     estate.wait_for_finding("bad the provider refused 8 of the last 8");
     server.wait(61);
-    wait_for("the failed alert", || estate.read_finding("alerts by SMS").starts_with("note the last one did not").then_some(()));
+    wait_for("the failed alert", || estate.read_finding("alerts by SMS").starts_with("note the last one did not"));
     estate.operator.post("/api/v1/system/test-messages", &json!({ "phone": "13804312345" })).ok(200);
     let finding = estate.read_finding("alerts by SMS");
     assert!(finding.starts_with("good"), "{finding}");
@@ -120,7 +121,7 @@ fn dead_numbers_that_a_visitor_types_alarm_no_owner(estate: &Estate<'_>, gateway
     estate.ask_for_codes(0..8);
     let ids: Vec<String> = (0..8).map(|_| gateway.next().id()).collect();
     estate.wait_for_attempts("taken", 8);
-    wait_for("an empty queue", || (estate.read_finding("messages waiting") == "good 0").then_some(()));
+    wait_for("an empty queue", || estate.read_finding("messages waiting") == "good 0");
     for id in &ids {
         reports(estate.server, id, "failed").ok(204);
     }
@@ -132,7 +133,7 @@ fn late_reports_on_earlier_messages_are_no_outage(estate: &Estate<'_>, gateway: 
     let send = |petitioners: Range<u32>| -> Vec<String> {
         estate.ask_for_codes(petitioners.clone());
         let ids = petitioners.map(|_| gateway.next().id()).collect();
-        wait_for("an empty queue", || (count_rows(estate.server, "messages WHERE state <> 'accepted'") == 0).then_some(()));
+        wait_for("an empty queue", || count_rows(estate.server, "messages WHERE state <> 'accepted'") == 0);
         estate.server.wait(60);
         ids
     };
@@ -155,12 +156,12 @@ fn a_code_is_tried_twice_a_minute_while_the_gateway_is_down(estate: &Estate<'_>,
     let first = gateway.next();
     for attempts in 1..=8 {
         let is_recorded = format!("messages WHERE state = 'waiting' AND failures = {attempts}");
-        wait_for(&is_recorded, || (count_rows(estate.server, &is_recorded) == 1).then_some(()));
+        wait_for(&is_recorded, || count_rows(estate.server, &is_recorded) == 1);
         if attempts == 8 {
             estate.wait_for_finding("bad 8 attempts in a row did not reach the provider, or it has a fault (HTTP 502)");
             assert_eq!(estate.who_is_told(), (true, true));
             assert!(!estate.read_finding("messages waiting").starts_with("good"));
-            wait_for("the metric", || (estate.read_metric("yepiao_messages_overdue_seconds") >= 200).then_some(()));
+            wait_for("the metric", || estate.read_metric("yepiao_messages_overdue_seconds") >= 200);
         }
         estate.server.wait(30);
         assert_eq!(gateway.next().id(), first.id());

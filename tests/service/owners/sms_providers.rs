@@ -2,10 +2,8 @@
 
 use std::io::Write as _;
 use std::process::{Command, Stdio};
-use std::time::{Duration, Instant};
 
-use diesel::connection::SimpleConnection as _;
-use diesel::{Connection as _, PgConnection, RunQueryDsl as _, SqliteConnection};
+use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 use serde_json::{Value, json};
 
 use crate::owners::sms_outages::{list_tasks, show_state};
@@ -13,7 +11,9 @@ use crate::support::cluster::Database;
 use crate::support::election::{Election, form, id_number, roll};
 use crate::support::gateway::Gateway;
 use crate::support::server::{PASSWORD, Person, Said, Server, program};
+use crate::support::sqlite::connect_sqlite;
 use crate::support::sms_mock::{SmsMock, add_keys};
+use crate::support::wait::{Job, wait_for, wait_for_round, wait_for_some};
 use crate::voting::casting::organiser::of_room;
 use crate::voting::casting::remote::{asks, by_day, sends};
 use crate::voting::casting::world::{Open, alter};
@@ -53,18 +53,6 @@ fn run_with_input(arguments: &[&str], input: &str) -> Said {
     Said { code: output.status.code(), out: text(output.stdout), err: text(output.stderr) }
 }
 
-#[track_caller]
-pub(super) fn wait_for<T>(what: &str, mut find: impl FnMut() -> Option<T>) -> T {
-    let begun = Instant::now();
-    loop {
-        if let Some(found) = find() {
-            return found;
-        }
-        assert!(begun.elapsed() < Duration::from_secs(60), "never: {what}");
-        std::thread::sleep(Duration::from_millis(50));
-    }
-}
-
 /// Counts the rows of `TABLE WHERE …`.
 pub(super) fn count_rows(server: &Server, rows: &str) -> i64 {
     #[derive(diesel::QueryableByName)]
@@ -74,11 +62,7 @@ pub(super) fn count_rows(server: &Server, rows: &str) -> i64 {
     }
     let (query, url) = (diesel::sql_query(format!("SELECT count(*) AS count FROM {rows}")), server.database());
     let counted: Counted = match url.strip_prefix("sqlite:") {
-        Some(path) => {
-            let mut connection = SqliteConnection::establish(path).unwrap();
-            connection.batch_execute("PRAGMA busy_timeout = 5000").unwrap();
-            query.get_result(&mut connection).unwrap()
-        }
+        Some(path) => query.get_result(&mut connect_sqlite(path)).unwrap(),
         None => query.get_result(&mut PgConnection::establish(url).unwrap()).unwrap(),
     };
     counted.count
@@ -167,8 +151,8 @@ impl Desk<'_> {
     fn try_once(&self) -> Value {
         let before = self.stage.count_requests("Send");
         let id = self.queue();
-        wait_for("an attempt", || (self.stage.count_requests("Send") > before).then_some(()));
-        wait_for("its end", || Some(self.find(&id)).filter(|message| message["state"] != "sending"))
+        wait_for("an attempt", || self.stage.count_requests("Send") > before);
+        wait_for_some("its end", || Some(self.find(&id)).filter(|message| message["state"] != "sending"))
     }
 
     fn find(&self, id: &Value) -> Value {
@@ -178,7 +162,7 @@ impl Desk<'_> {
 
     #[track_caller]
     fn wait_for_state(&self, id: &Value, state: &str) -> Value {
-        wait_for(state, || Some(self.find(id)).filter(|message| message["state"] == state))
+        wait_for_some(state, || Some(self.find(id)).filter(|message| message["state"] == state))
     }
 
     /// Lets time pass. A session's token lives a quarter of an hour.
@@ -208,9 +192,9 @@ fn send_a_code(provider: &str, template: &str, variables: fn(&str) -> Value) {
     let (election, _) = stage.election();
     stage.mock.script(&json!({ "send": ["hang-up"] }));
     let asked = stage.server.post(&election.public("nominations/code"), &owner()).ok(202);
-    wait_for("the failure", || (stage.count("messages WHERE failures = 1") == 1).then_some(()));
+    wait_for("the failure", || stage.count("messages WHERE failures = 1") == 1);
     stage.server.wait(30);
-    let sent = wait_for("the second attempt", || Some(stage.mock.messages()).filter(|sent| sent.len() == 2));
+    let sent = wait_for_some("the second attempt", || Some(stage.mock.messages()).filter(|sent| sent.len() == 2));
     let values = &sent[0]["values"];
     let code = values["code"].as_str().or(values[0].as_str()).unwrap();
     for message in &sent {
@@ -223,7 +207,7 @@ fn send_a_code(provider: &str, template: &str, variables: fn(&str) -> Value) {
     let mut entry = owner();
     (entry["challenge"], entry["code"], entry["form"]) = (asked["challenge"].clone(), json!(code), form());
     stage.server.post(&election.public("nominations"), &entry).ok(201);
-    wait_for("the acceptance", || (stage.count("messages WHERE state = 'accepted'") == 1).then_some(()));
+    wait_for("the acceptance", || stage.count("messages WHERE state = 'accepted'") == 1);
     assert_eq!(stage.count("sms_reports"), i64::from(provider != "aliyun-verify"), "no number is kept where no report comes");
 
     let said = stage.send_test().ok();
@@ -400,7 +384,7 @@ fn reports_are_pulled_and_the_number_is_kept_no_longer(stage: &Stage) {
     stage.mock.script(&json!({ "report": "none" }));
     let id = desk.try_once()["id"].clone();
     desk.wait(60);
-    wait_for("the first question", || (stage.count_requests(query) == 1).then_some(()));
+    wait_for("the first question", || stage.count_requests(query) == 1);
     assert_eq!((&desk.find(&id)["state"], stage.count("sms_reports WHERE phone IS NOT NULL")), (&json!("accepted"), 1));
     assert_eq!(stage.count(&format!("sms_reports WHERE phone LIKE '%{PHONE}%'")), 0);
     stage.mock.script(&json!({ "report": "failed" }));
@@ -412,7 +396,7 @@ fn reports_are_pulled_and_the_number_is_kept_no_longer(stage: &Stage) {
     let id = desk.try_once()["id"].clone();
     assert_eq!(stage.count("sms_reports"), 2);
     desk.wait(24 * 3600);
-    wait_for("the end of both rows", || (stage.count("sms_reports") == 0).then_some(()));
+    wait_for("the end of both rows", || stage.count("sms_reports") == 0);
     assert_eq!(desk.find(&id)["state"], "accepted");
 }
 
@@ -424,7 +408,7 @@ fn an_empty_account_holds_all_messages_until_it_is_topped_up(stage: &Stage) {
     // More often than a message has attempts.
     for attempts in 2..=7 {
         stage.server.wait(60);
-        wait_for("another try", || (stage.count_requests("Send") >= attempts).then_some(()));
+        wait_for("another try", || stage.count_requests("Send") >= attempts);
         desk.wait_for_state(&first, "waiting");
     }
     let second = desk.queue();
@@ -444,13 +428,13 @@ fn an_empty_account_holds_all_messages_until_it_is_topped_up(stage: &Stage) {
     assert_eq!((stage.count("sms_holds"), &show_state(&stage.server)["voting_codes_out"]), (0, &json!(false)));
     desk.wait_for_state(&second, "accepted");
     desk.wait(60);
-    wait_for("the first message", || stage.mock.messages().into_iter().find(|message| message["id"] == first));
+    wait_for_some("the first message", || stage.mock.messages().into_iter().find(|message| message["id"] == first));
 
     // Otherwise it ends by itself, but wakes nobody.
     stage.mock.script(&json!({ "send": [empty] }));
     let held = desk.try_once()["id"].clone();
     desk.wait(13 * 3600);
-    wait_for("the wait for the morning", || (desk.pause_of(&desk.find(&held)) > 3600).then_some(()));
+    wait_for("the wait for the morning", || desk.pause_of(&desk.find(&held)) > 3600);
     desk.wait(11 * 3600);
     desk.wait_for_state(&held, "accepted");
     assert_eq!(stage.count("sms_holds"), 0);
@@ -462,7 +446,7 @@ fn the_serial_in_a_slips_message_is_one_that_the_owner_can_enter(stage: &Stage) 
     let number = of_room(&open, "1-1-101").number;
     sends(&by_day(&stage.server, &open.poll.chair), &open.poll.path, number).ok(202);
     let sent_with =
-        |template: &str| wait_for(template, || stage.mock.messages().into_iter().find(|sent| sent["template"] == template));
+        |template: &str| wait_for_some(template, || stage.mock.messages().into_iter().find(|sent| sent["template"] == template));
     let slip = sent_with(pick(stage, "SMS_4", "4"));
     let half = |name: &str, position: usize| slip["values"][name].as_str().or(slip["values"][position].as_str()).unwrap();
     asks(&stage.server, &format!("{}-{}", half("first", 0), half("second", 1))).ok(201);
@@ -484,7 +468,7 @@ fn failing_codes_become_a_finding_with_the_providers_code(stage: &Stage) {
 
     stage.mock.script(&json!({ "refuse": "isv.NEW_RULE" }));
     ask_all();
-    wait_for("the refusals", || (stage.count("messages WHERE state = 'failed'") == 8).then_some(()));
+    wait_for("the refusals", || stage.count("messages WHERE state = 'failed'") == 8);
     let line = find_line();
     assert!(line.starts_with("BAD") && line.contains("refused 8 of the last 8 messages (isv.NEW_RULE)"), "{line}");
     assert_eq!(show_state(server)["nomination_codes_out"], true);
@@ -494,9 +478,9 @@ fn failing_codes_become_a_finding_with_the_providers_code(stage: &Stage) {
     assert_eq!(show_state(server)["nomination_codes_out"], false);
     server.wait(120);
     ask_all();
-    wait_for("the codes", || (stage.count("messages WHERE state = 'accepted'") == 8).then_some(()));
+    wait_for("the codes", || stage.count("messages WHERE state = 'accepted'") == 8);
     server.wait(60);
-    wait_for("the reports", || (stage.count("messages WHERE because = 'undeliverable'") == 8).then_some(()));
+    wait_for("the reports", || stage.count("messages WHERE because = 'undeliverable'") == 8);
     let line = find_line();
     assert!(line.starts_with("BAD") && line.contains("were not delivered (MK:0012)"), "{line}");
     assert_eq!(show_state(server)["nomination_codes_out"], true);
@@ -521,15 +505,15 @@ fn a_hold_on_the_account_stops_codes_and_one_on_a_notices_template_does_not() {
     alter(&stage.server, "UPDATE sms_holds SET retry_at = retry_at + 3600000");
     let notice = desk.queue();
     stage.server.post(&election.public("nominations/code"), &owner()).ok(202);
-    wait_for("the code", || (stage.count("messages WHERE state = 'accepted'") == 1).then_some(()));
+    wait_for("the code", || stage.count("messages WHERE state = 'accepted'") == 1);
     assert_eq!((&stage.mock.messages()[0]["template"], stage.count("sms_holds")), (&json!("SMS_2"), 1));
 
     alter(&stage.server, "UPDATE sms_holds SET template = '', topic = NULL, reason = 'balance'");
     stage.server.wait(120);
     stage.server.post(&election.public("nominations/code"), &owner()).ok(202);
     // The senders publish the backlog each time that they look for work.
-    wait_for("a look at the queue", || stage.server.get("/metrics").text.contains("yepiao_messages_waiting 3").then_some(()));
-    std::thread::sleep(Duration::from_secs(1));
+    wait_for("a look at the queue", || stage.server.get("/metrics").text.contains("yepiao_messages_waiting 3"));
+    wait_for_round(&[&stage.server], &[Job::Sms]);
     assert_eq!((stage.count_requests("Send"), &desk.find(&notice)["state"]), (2, &json!("waiting")));
 }
 
@@ -592,12 +576,12 @@ fn a_signature_that_has_lapsed_with_a_carrier_is_found_when_a_poll_is_announced(
     poll.step("publish-roll", &json!({ "roll_version": version }));
     poll.wait(server, 13 * DAY);
     let is_checked = format!("sms_signatures WHERE due_at > {}", server.now().as_millisecond());
-    wait_for("the daily check", || (stage.count(&is_checked) == 1).then_some(()));
+    wait_for("the daily check", || stage.count(&is_checked) == 1);
 
     stage.mock.script(&json!({ "carriers": { "unicom": 2, "telecom": 1 } }));
     assert!(!list_tasks(&poll.chair).contains(&"sms_signature".to_owned()));
     poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }));
-    wait_for("the chair's task", || list_tasks(&poll.chair).contains(&"sms_signature".to_owned()).then_some(()));
+    wait_for("the chair's task", || list_tasks(&poll.chair).contains(&"sms_signature".to_owned()));
     let next_road = poll.chair.get(&format!("{polls}/{}/road", create(&poll.chair, "第二次业主大会"))).ok(200);
     assert!(next_road["warnings"].as_array().unwrap().iter().any(|warning| warning["code"] == "sms_signature"), "{next_road}");
     for command in [&["--lang", "zh", "doctor"][..], &["--lang", "zh", "doctor", "--online"]] {
@@ -613,7 +597,7 @@ fn a_signature_that_has_lapsed_with_a_carrier_is_found_when_a_poll_is_announced(
 
     stage.mock.script(&json!({ "carriers": {} }));
     stage.send_test().ok();
-    wait_for("the end of the task", || (!list_tasks(&poll.chair).contains(&"sms_signature".to_owned())).then_some(()));
+    wait_for("the end of the task", || !list_tasks(&poll.chair).contains(&"sms_signature".to_owned()));
 }
 
 #[test]
@@ -652,7 +636,7 @@ fn a_change_of_the_vaults_key_keeps_the_providers_keys_and_the_numbers_that_wait
     let stage = Stage { server: stage.server.started_again(), ..stage };
     stage.mock.script(&json!({ "report": "delivered" }));
     stage.server.wait(600);
-    wait_for("the report", || (stage.count("messages WHERE state = 'delivered'") == 1).then_some(()));
+    wait_for("the report", || stage.count("messages WHERE state = 'delivered'") == 1);
 }
 
 /// `admin invite` checks the gateway's address and `admin sms-test` the provider. Without a phone number neither sends anything.
@@ -736,7 +720,7 @@ fn a_gateway_behind_a_private_authority_is_reached_once_that_is_named() {
     let url = format!("{}/send", mock.url);
     let stage = Stage { server: Server::of_the_program_with(None, &["--sms-url", &url]), mock, options: Vec::new() };
     stage.desk().queue();
-    wait_for("the failure", || (stage.count("messages WHERE failures > 0") == 1).then_some(()));
+    wait_for("the failure", || stage.count("messages WHERE failures > 0") == 1);
     let log = stage.server.stopped();
     assert!(log.contains(r#""kind":"TLS""#), "{log}");
 

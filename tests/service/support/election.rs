@@ -1,10 +1,9 @@
 //! A poll that elects, brought as far as a story needs it.
 
-use std::time::{Duration, Instant};
-
 use serde_json::{Value, json};
 
 use crate::support::server::{Answer, Person, Server};
+use crate::support::wait::wait_for_some;
 
 /// Owners: room, name, phone.
 pub(crate) const OWNERS: [(&str, &str, &str); 7] = [
@@ -194,12 +193,5 @@ pub(crate) fn codes(server: &Server, phone: &str) -> Vec<String> {
 /// Waits for the code that comes after those before.
 #[track_caller]
 pub(crate) fn next_code(server: &Server, phone: &str, before: usize) -> String {
-    let begun = Instant::now();
-    loop {
-        if let Some(code) = codes(server, phone).get(before) {
-            return code.clone();
-        }
-        assert!(begun.elapsed() < Duration::from_secs(30), "no code came to {phone}");
-        std::thread::sleep(Duration::from_millis(20));
-    }
+    wait_for_some(&format!("a code for {phone}"), || codes(server, phone).get(before).cloned())
 }

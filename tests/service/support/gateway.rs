@@ -6,10 +6,11 @@ use std::net::{TcpListener, TcpStream};
 use std::path::Path;
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::sync::{Arc, Barrier, Mutex};
-use std::time::Duration;
 
 use ring::{digest, hmac};
 use serde_json::Value;
+
+use crate::support::wait::HANG_LIMIT;
 
 /// A key that the service shares with the gateway, or with the bridge to a real-name service.
 #[derive(Clone)]
@@ -152,7 +153,7 @@ impl Gateway {
     /// What comes next.
     #[track_caller]
     pub(crate) fn next(&self) -> Received {
-        self.received.recv_timeout(Duration::from_secs(30)).expect("a message")
+        self.received.recv_timeout(HANG_LIMIT).expect("a message")
     }
 
     /// Nothing came that was not looked at.

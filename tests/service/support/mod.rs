@@ -8,4 +8,6 @@ pub(crate) mod pictures;
 pub(crate) mod server;
 pub(crate) mod sheets;
 pub(crate) mod sms_mock;
+pub(crate) mod sqlite;
 pub(crate) mod stamp_authority;
+pub(crate) mod wait;

@@ -14,6 +14,8 @@ use yepiao::api::{Keys, Rates, Running, Service, Settings, Sms, Time};
 
 use crate::support::cluster::Database;
 use crate::support::gateway::GatewayKey;
+use crate::support::sqlite::create_sqlite_database;
+use crate::support::wait::HANG_LIMIT;
 
 /// A password that is taken.
 pub(crate) const PASSWORD: &str = "春天的湖光很好看2020";
@@ -21,7 +23,11 @@ pub(crate) const PASSWORD: &str = "春天的湖光很好看2020";
 /// Whatever runs.
 enum Runs {
     /// In this process.
-    Here(Option<Running>),
+    Here {
+        running: Option<Running>,
+        /// The secret of an operator's invitation that nobody has used yet. It saves opening the service a second time.
+        invitation: Mutex<Option<String>>,
+    },
     /// The program itself, with what it says on standard error.
     Program { child: Child, said: Arc<Mutex<String>>, reader: Option<std::thread::JoinHandle<()>> },
 }
@@ -32,6 +38,8 @@ pub(crate) struct Server {
     url: String,
     database: String,
     people: AtomicU32,
+    /// By how many seconds the clock has been set forward.
+    skipped: AtomicU32,
     /// Every address that was asked for, so that a story can look for what must not stand in one.
     asked: Mutex<Vec<String>>,
     folder: Option<TempDir>,
@@ -133,7 +141,7 @@ impl Request<'_> {
             self = self.header("Connection", "close");
         }
         let method = minreq::Method::Custom(self.method);
-        let mut request = minreq::Request::new(method, format!("{}{}", self.server.url, self.path)).with_timeout(120);
+        let mut request = minreq::Request::new(method, format!("{}{}", self.server.url, self.path)).with_timeout(HANG_LIMIT.as_secs());
         for (name, value) in self.headers {
             request = request.with_header(name, value);
         }
@@ -182,15 +190,20 @@ impl Server {
         let folder = tempfile::tempdir().unwrap();
         let database = match &postgres {
             Some(database) => database.url().to_owned(),
-            None => format!("sqlite:{}", folder.path().join("yepiao.db").display()),
+            None => create_sqlite_database(folder.path()),
         };
-        let (running, url) = start(Service::open(settings(&database, rates, gateway)).unwrap());
-        let runs = Runs::Here(Some(running));
+
+        let service = Service::open(settings(&database, rates, gateway)).unwrap();
+        let invitation = secret(&service.invite_operator().unwrap());
+
+        let (running, url) = start(service);
+        let runs = Runs::Here { running: Some(running), invitation: Mutex::new(Some(invitation)) };
         Self {
             runs,
             url,
             database,
             people: AtomicU32::new(0),
+            skipped: AtomicU32::new(0),
             asked: Mutex::default(),
             folder: Some(folder),
             more: Vec::new(),
@@ -229,13 +242,15 @@ impl Server {
 
     fn next_to_service(&self, service: Service) -> Self {
         let (running, url) = start(service);
-        let (runs, database) = (Runs::Here(Some(running)), self.database.clone());
+        let runs = Runs::Here { running: Some(running), invitation: Mutex::default() };
+        let database = self.database.clone();
         // Its people have other names.
         Self {
             runs,
             url,
             database,
             people: AtomicU32::new(1000),
+            skipped: AtomicU32::new(0),
             asked: Mutex::default(),
             folder: None,
             more: Vec::new(),
@@ -256,10 +271,10 @@ impl Server {
         program(&["secrets", "--test", "--out", secrets.to_str().unwrap()]).ok();
         let database = match &postgres {
             Some(database) => database.url().to_owned(),
-            None => format!("sqlite:{}", folder.path().join("yepiao.db").display()),
+            None => create_sqlite_database(folder.path()),
         };
-        let (runs, url) = run(&database, &secrets, &more);
-        Self { runs, url, database, people: AtomicU32::new(0), asked: Mutex::default(), folder: Some(folder), more, postgres }
+        let (runs, url) = run(&database, &secrets, &more, 0);
+        Self { runs, url, database, people: AtomicU32::new(0), skipped: AtomicU32::new(0), asked: Mutex::default(), folder: Some(folder), more, postgres }
     }
 
     /// The largest memory that the program has used, in MiB, since this was asked for the last time.
@@ -292,11 +307,12 @@ impl Server {
         Duration::from_millis(stat.split(' ').skip(13).take(2).map(|ticks| 10 * ticks.parse::<u64>().unwrap()).sum())
     }
 
-    /// The program once more, on the same database and with the same secrets.
+    /// The program once more, with the same database, secrets and time.
     pub(crate) fn program_beside(&self) -> Self {
-        let (runs, url) = run(&self.database, &self.folder().join("secrets.toml"), &self.more);
+        let skipped = self.skipped.load(Ordering::Relaxed);
+        let (runs, url) = run(&self.database, &self.folder().join("secrets.toml"), &self.more, skipped);
         let (database, more) = (self.database.clone(), self.more.clone());
-        Self { runs, url, database, people: AtomicU32::new(1000), asked: Mutex::default(), folder: None, more, postgres: None }
+        Self { runs, url, database, people: AtomicU32::new(1000), skipped: skipped.into(), asked: Mutex::default(), folder: None, more, postgres: None }
     }
 
     /// Ends the program at once, as a power cut would.
@@ -314,7 +330,16 @@ impl Server {
         assert!(Command::new("prlimit").args(arguments).status().unwrap().success());
     }
 
-    /// The program again, on the same database.
+    /// Restarts the program with the time that it had. Use this if a step may be due: the service refuses steps while its
+    /// clock is behind the poll's last step, and waits a minute before it tries a count again.
+    pub(crate) fn resumed(self) -> Self {
+        let database = self.database.clone();
+        let skipped = self.skipped.load(Ordering::Relaxed);
+
+        self.restart(&database, skipped)
+    }
+
+    /// The program again, on the same database. Its clock loses the time that was skipped.
     pub(crate) fn started_again(self) -> Self {
         let database = self.database.clone();
         self.serving(&database)
@@ -327,12 +352,17 @@ impl Server {
     }
 
     /// The program again, on another database.
-    pub(crate) fn serving(mut self, database: &str) -> Self {
+    pub(crate) fn serving(self, database: &str) -> Self {
+        self.restart(database, 0)
+    }
+
+    fn restart(mut self, database: &str, skipped: u32) -> Self {
         if let Runs::Program { child, .. } = &mut self.runs {
             let _ = child.kill();
             child.wait().unwrap();
         }
-        let (runs, url) = run(database, &self.folder().join("secrets.toml"), &self.more);
+        let (runs, url) = run(database, &self.folder().join("secrets.toml"), &self.more, skipped);
+        self.skipped = skipped.into();
         self.runs = runs;
         self.url = url;
         self.database = database.to_owned();
@@ -413,6 +443,17 @@ impl Server {
     /// Lets time pass.
     pub(crate) fn wait(&self, seconds: u32) {
         self.post("/api/test-clock", &json!({ "seconds": seconds })).ok(204);
+        self.skipped.fetch_add(seconds, Ordering::Relaxed);
+    }
+
+    /// Sets the clock forward until it has skipped so many seconds in all.
+    pub(crate) fn catch_up(&self, total: u32) {
+        // One request moves the clock by 49 days at most.
+        const LONGEST_STEP: u32 = 40 * 86_400;
+
+        while let missing @ 1.. = total.saturating_sub(self.skipped.load(Ordering::Relaxed)) {
+            self.wait(missing.min(LONGEST_STEP));
+        }
     }
 
     /// The time that the service tells.
@@ -429,6 +470,12 @@ impl Server {
 
     /// What `yepiao admin invite --role operator` prints, without the command.
     fn operator_secret(&self) -> String {
+        if let Runs::Here { invitation, .. } = &self.runs
+            && let Some(secret) = invitation.lock().unwrap().take()
+        {
+            return secret;
+        }
+
         if matches!(self.runs, Runs::Program { .. }) {
             let secrets = self.folder().join("secrets.toml");
             let secrets = secrets.to_str().unwrap();
@@ -494,7 +541,7 @@ impl Server {
 impl Drop for Server {
     fn drop(&mut self) {
         match &mut self.runs {
-            Runs::Here(running) => {
+            Runs::Here { running, .. } => {
                 let stopped = running.take().map(Running::stop);
                 if !std::thread::panicking() {
                     stopped.unwrap().unwrap();
@@ -550,14 +597,15 @@ fn start(service: Service) -> (Running, String) {
     (running, url)
 }
 
-fn run(database: &str, secrets: &Path, more: &[String]) -> (Runs, String) {
+fn run(database: &str, secrets: &Path, more: &[String], skipped: u32) -> (Runs, String) {
     // Where a file may not grow any more the program shall be told so, not ended ([`Server::full_disk`]).
     let mut command = Command::new("sh");
     command.args(["-c", "trap '' XFSZ; exec \"$@\"", "sh"]).arg(binary());
     command.args(["--lang", "en", "serve", "--listen", "127.0.0.1:0", "--log-format", "json", "--test-clock"]);
     // Everything, unless `more` asks for less.
     command.env("YEPIAO_LOG", "trace");
-    command.args(["--test-clock-from", &unset_clock().to_string()]);
+    let now = unset_clock() + Duration::from_secs(skipped.into());
+    command.args(["--test-clock-from", &now.to_string()]);
     command.args(["--public-url", "https://vote.example.cn", "--database", database, "--secrets-file"]).arg(secrets);
     for rate in ["--rate-address", "--rate-attempts", "--rate-account"] {
         command.args([rate, "1000000"]);

@@ -10,8 +10,8 @@ use serde_json::Value;
 use crate::support::cluster::Database;
 use crate::support::gateway::{Gateway, Reply};
 use crate::support::server::{Server, program};
+use crate::support::wait::wait_for;
 use crate::upkeep::backups::rotate;
-use crate::upkeep::retention::wait_for;
 
 pub(super) fn read_metric(server: &Server, name: &str) -> Option<i64> {
     let text = server.get("/metrics").text;

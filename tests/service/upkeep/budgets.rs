@@ -15,7 +15,7 @@ use crate::support::election::{codes, next_code};
 use crate::support::gateway::{Gateway, Reply};
 use crate::support::pictures::{PAPER, photo};
 use crate::support::server::{Answer, PASSWORD, Person, Server, program};
-use crate::upkeep::retention::wait_for;
+use crate::support::wait::wait_for;
 use crate::voting::casting::world::{Open, alter, roll};
 use crate::voting::paper::{Desk, tally, weight};
 

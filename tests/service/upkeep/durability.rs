@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use crate::base::routes::OVERLAPPING;
 use crate::support::cluster::{Database, programs};
 use crate::support::server::{Answer, PASSWORD, Person, Server, program};
+use crate::support::sqlite::connect_sqlite;
 
 /// Invites until told to stop; tells the ids of what was acknowledged.
 fn busy(chair: &Person<'_>, community: &str, stop: &AtomicBool, acknowledged: &Sender<String>) {
@@ -141,7 +142,7 @@ fn a_copy_of_a_busy_database_is_whole_and_a_restored_one_is_marked() {
     assert!(before.iter().all(|id| kept.contains(id)), "what was acknowledged before the copy began is in it");
 }
 
-/// As docs/operate/backup.md and docs/operate/operate.md say it: pg_dump while the service runs, pg_restore, `yepiao restore`.
+/// As docs/operate/backup.md says: pg_dump while the service runs, pg_restore, `yepiao restore`.
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn a_dump_of_a_busy_postgres_is_whole_and_a_restored_one_is_marked() {
@@ -248,7 +249,7 @@ fn tamper(database: &str, sql: &str) -> Result<(), String> {
     use diesel::Connection as _;
     use diesel::connection::SimpleConnection as _;
     let done = match database.strip_prefix("sqlite:") {
-        Some(path) => diesel::SqliteConnection::establish(path).unwrap().batch_execute(sql),
+        Some(path) => connect_sqlite(path).batch_execute(sql),
         None => diesel::PgConnection::establish(database).unwrap().batch_execute(sql),
     };
     done.map_err(|error| error.to_string())

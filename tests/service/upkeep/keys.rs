@@ -11,6 +11,7 @@ use crate::governance::issues::{Raised, leak};
 use crate::governance::named_lists::Estate;
 use crate::support::cluster::Database;
 use crate::support::server::{PASSWORD, Said, Server, program};
+use crate::support::sqlite::connect_sqlite;
 use crate::upkeep::durability::{changes_the_key, reseal};
 
 fn run(server: &Server, command: &[&str], secrets: &str) -> Said {
@@ -28,7 +29,7 @@ fn try_to_serve(server: &Server, secrets: &str) -> String {
 fn forget_keys(server: &Server) {
     let sql = "DELETE FROM known_keys";
     match server.database().strip_prefix("sqlite:") {
-        Some(path) => diesel::SqliteConnection::establish(path).unwrap().batch_execute(sql).unwrap(),
+        Some(path) => connect_sqlite(path).batch_execute(sql).unwrap(),
         None => diesel::PgConnection::establish(server.database()).unwrap().batch_execute(sql).unwrap(),
     }
 }

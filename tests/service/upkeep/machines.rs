@@ -12,6 +12,7 @@ use diesel::{Connection as _, SqliteConnection};
 
 use crate::stories;
 use crate::support::server::{Server, program};
+use crate::support::wait::HANG_LIMIT;
 
 /// A folder with secrets, and a database that was closed in order.
 struct Machine(tempfile::TempDir);
@@ -84,7 +85,7 @@ impl Drop for Serving {
 /// What comes back until the server closes.
 fn asked(address: &str, request: &str) -> String {
     let mut stream = TcpStream::connect(address).unwrap();
-    stream.set_read_timeout(Some(Duration::from_secs(20))).unwrap();
+    stream.set_read_timeout(Some(HANG_LIMIT)).unwrap();
     stream.write_all(request.as_bytes()).unwrap();
     let mut answer = Vec::new();
     let _ = stream.read_to_end(&mut answer);
@@ -210,14 +211,18 @@ fn the_doctor_reads_the_clock_and_the_proxies_of_the_service() {
 
 fn an_idle_connection_outlives_those_of_proxies(server: &Server) {
     let mut stream = TcpStream::connect(server.address()).unwrap();
-    stream.set_read_timeout(Some(Duration::from_secs(10))).unwrap();
-    for _ in 0..2 {
+    stream.set_read_timeout(Some(HANG_LIMIT)).unwrap();
+    let mut assert_answers = || {
         stream.write_all(b"GET /health/live HTTP/1.1\r\nHost: a\r\n\r\n").unwrap();
         let mut answer = [0; 4096];
         let read = stream.read(&mut answer).unwrap();
         assert!(answer[..read].starts_with(b"HTTP/1.1 200"));
-        std::thread::sleep(Duration::from_millis(6500));
-    }
+    };
+
+    assert_answers();
+    // By default, actix closes a connection after five idle seconds. The test clock does not move that timer.
+    std::thread::sleep(Duration::from_millis(6500));
+    assert_answers();
 }
 
 fn head_is_get_without_the_body(server: &Server) {

@@ -1,7 +1,6 @@
 //! `yepiao move`: from SQLite to PostgreSQL, also in the middle of a voting, and also when it is interrupted.
 
 use std::process::{Command, Stdio};
-use std::time::Duration;
 
 use diesel::connection::SimpleConnection as _;
 use diesel::dsl::sql;
@@ -11,6 +10,7 @@ use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 use crate::accounts::offices;
 use crate::support::cluster::Database;
 use crate::support::server::{PASSWORD, Said, Server, program};
+use crate::support::wait::wait_for;
 use crate::upkeep::backups::rotate;
 use crate::voting::casting::world::Open;
 
@@ -112,9 +112,7 @@ fn an_interrupted_move_loses_nothing_and_is_run_again() {
     let mut child =
         command.args(["move", "--database", &source]).env("YEPIAO_MOVE_TO", target.url()).stdin(Stdio::null()).spawn().unwrap();
     let waiting = "pg_locks WHERE locktype = 'advisory' AND objid = 7 AND NOT granted";
-    while count_rows(conn, waiting) == 0 && child.try_wait().unwrap().is_none() {
-        std::thread::sleep(Duration::from_millis(20));
-    }
+    wait_for("the copy is blocked", || count_rows(conn, waiting) > 0 || child.try_wait().unwrap().is_some());
     child.kill().unwrap();
     assert_eq!(child.wait().unwrap().code(), None, "it ended before it was killed");
     conn.batch_execute("SELECT pg_advisory_unlock(7)").unwrap();

@@ -1,7 +1,6 @@
 //! Rehearsals: a whole estate to try things out, which nobody takes for the real one and which leaves nothing behind.
 
 use std::collections::BTreeMap;
-use std::time::{Duration, Instant};
 
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, RunQueryDsl as _};
@@ -11,6 +10,8 @@ use crate::owners::claims;
 use crate::stories;
 use crate::support::election::id_number;
 use crate::support::server::{Person, Server};
+use crate::support::sqlite::connect_sqlite;
+use crate::support::wait::wait_for;
 use crate::voting::polls::{Stage, matter, rfc3339};
 
 /// Four flats of three voters: one owns two of them, and two own one together.
@@ -81,11 +82,7 @@ pub(crate) fn tables(database: &str, statement: &str) -> BTreeMap<String, i64> {
         }};
     }
     match database.strip_prefix("sqlite:") {
-        Some(path) => {
-            let mut connection = diesel::SqliteConnection::establish(path).unwrap();
-            connection.batch_execute("PRAGMA busy_timeout = 5000").unwrap();
-            counted!(connection, "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'")
-        }
+        Some(path) => counted!(connect_sqlite(path), "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"),
         None => counted!(
             diesel::PgConnection::establish(database).unwrap(),
             "SELECT tablename::text AS name FROM pg_tables WHERE schemaname = current_schema()"
@@ -121,15 +118,10 @@ pub(crate) fn leaves_nothing(server: &Server, community: &str) {
          INSERT INTO chains (id, next_seq, head) VALUES ('real', 0, '');\
          UPDATE communities SET rehearsal_of = 'real', wipe_at = 1 WHERE id = '{community}'"
     );
-    let mut left = tables(server.database(), &over);
-    let begun = Instant::now();
-    while left["communities"] > 1 {
-        assert!(begun.elapsed() < Duration::from_secs(30), "the rehearsal is still there");
-        std::thread::sleep(Duration::from_millis(200));
-        left = tables(server.database(), "SELECT 1");
-    }
+    tables(server.database(), &over);
+    wait_for("the rehearsal is deleted", || tables(server.database(), "SELECT 1")["communities"] <= 1);
     // Once more: the tables are counted one after another, and some were while it was still there.
-    left = tables(server.database(), "SELECT 1");
+    let mut left = tables(server.database(), "SELECT 1");
     left.retain(|name, rows| *rows > 0 && !OF_THE_SERVICE.contains(&name.as_str()));
     assert_eq!(left, BTreeMap::new());
 }

@@ -6,8 +6,8 @@ use crate::governance::issues::{Raised, leak};
 use crate::governance::named_lists::merge;
 use crate::support::cluster::Database;
 use crate::support::server::{PASSWORD, Server, program};
+use crate::support::wait::wait_for;
 use crate::upkeep::alerts::read_metric;
-use crate::upkeep::retention::wait_for;
 
 /// Raises an issue and posts a notice. Returns their numbers.
 fn take_numbers(server: &Server, community: &str, chair: &str) -> [u64; 2] {

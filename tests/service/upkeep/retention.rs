@@ -1,8 +1,6 @@
 //! The end of personal data: a record that is no longer public, erasure with its notice and its hold, and an estate that leaves.
 //! `tests/released/erasure.rs` searches the whole database of a filed poll.
 
-use std::time::{Duration, Instant};
-
 use ring::{digest, hmac};
 use serde_json::{Value, json};
 
@@ -12,6 +10,7 @@ use crate::owners::rolls_brought::CODED;
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{PASSWORD, Person, Server, program};
+use crate::support::wait::wait_for;
 use crate::upkeep::rehearsal::{OF_THE_SERVICE, tables};
 use crate::voting::casting::world::{Open, roll};
 use crate::voting::opening::DAY;
@@ -24,15 +23,6 @@ pub(crate) fn wait_days<'s>(server: &'s Server, person: &mut Person<'s>, days: u
     (0..days / 40).for_each(|_| server.wait(40 * DAY));
     server.wait(days % 40 * DAY + 1);
     *person = server.signs_in(&person.login, PASSWORD);
-}
-
-#[track_caller]
-pub(crate) fn wait_for(what: &str, holds: impl Fn() -> bool) {
-    let begun = Instant::now();
-    while !holds() {
-        assert!(begun.elapsed() < Duration::from_secs(60), "{what}");
-        std::thread::sleep(Duration::from_millis(100));
-    }
 }
 
 pub(crate) fn count_rows<const N: usize>(server: &Server, names: [&str; N]) -> [i64; N] {

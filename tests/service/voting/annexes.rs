@@ -8,7 +8,8 @@ use yepiao::crypto::hash::Digest;
 use crate::stories;
 use crate::support::pictures::{GPS, PAPER, contains, photo};
 use crate::support::server::{Answer, Person, Server};
-use crate::upkeep::retention::{wait_days, wait_for};
+use crate::support::wait::wait_for;
+use crate::upkeep::retention::wait_days;
 use crate::voting::notices::{begun, encoded, filled, froze};
 use crate::voting::polls::{ROLL, Stage, matter};
 

@@ -12,6 +12,8 @@ use yepiao::election::record::{AuditedRecord, Record, RecordStage, ToDecrypt, au
 use crate::governance::terms::step;
 use crate::stories;
 use crate::support::server::{Answer, Person, Server, program};
+use crate::support::sqlite::connect_sqlite;
+use crate::support::wait::{Job, retry, wait_for_round};
 use crate::tool::Tool;
 use crate::upkeep::tasks::{find_task, read_list};
 use crate::voting::casting::world::{Open, rng};
@@ -53,7 +55,7 @@ fn secrets_left(database: &str) -> i64 {
     use diesel::{Connection as _, RunQueryDsl as _};
     let left = diesel::sql_query("SELECT count(*) AS count FROM poll_voters WHERE credential IS NOT NULL OR phone IS NOT NULL");
     let left: Result<Left, _> = match database.strip_prefix("sqlite:") {
-        Some(path) => left.get_result(&mut diesel::SqliteConnection::establish(path).unwrap()),
+        Some(path) => left.get_result(&mut connect_sqlite(path)),
         None => left.get_result(&mut diesel::PgConnection::establish(database).unwrap()),
     };
     left.unwrap().count
@@ -106,14 +108,10 @@ impl Open<'_> {
 
     #[track_caller]
     pub(crate) fn count_comes_to(&self, stage: &str) {
-        // 30 s, and 10 ms more for each voter.
-        for _ in 0..300 + self.voters.len() / 10 {
-            if self.count()["stage"] == stage {
-                return;
-            }
-            std::thread::sleep(std::time::Duration::from_millis(100));
-        }
-        panic!("not {stage}: {}", self.count());
+        retry(|| {
+            let count = self.count();
+            if count["stage"] == stage { Ok(()) } else { Err(format!("not {stage}: {count}")) }
+        });
     }
 
     /// The record as anybody gets it, with nothing wrong in it.
@@ -402,7 +400,7 @@ fn two_of_three_trustees_open_the_sums_and_whoever_is_wrong_is_named(server: &Se
         json!({ "about": "result", "name": "王小明", "room": "1栋1单元101", "contact": "13904317788", "text": "票数不对" });
     server.post(&open.path("objections"), &objection).ok(201);
     open.poll.wait(server, 30 * DAY);
-    std::thread::sleep(std::time::Duration::from_secs(3));
+    wait_for_round(&[server], &[Job::Scheduler]);
     let due = open.poll.chair.get(&format!("{}/opening", open.poll.path)).ok(200);
     let ending = due["due"].as_array().unwrap().iter().find(|due| due["action"] == "final").unwrap();
     assert_eq!(ending["refused"], "objections_unanswered", "{due}");
@@ -449,7 +447,7 @@ fn a_poll_called_off_while_people_vote_has_a_record_without_a_result(server: &Se
     // What happens later does not change it.
     let etag = server.get(&open.path("record")).etag();
     server.wait(20 * DAY);
-    std::thread::sleep(std::time::Duration::from_secs(2));
+    wait_for_round(&[server], &[Job::Scheduler, Job::Counting]);
     assert_eq!(server.beside().get(&open.path("record")).etag(), etag, "the same bytes from another instance");
 }
 
@@ -494,7 +492,7 @@ fn too_few_took_part_and_two_instances_that_slept_count_once(server: &Server) {
     let result = open.result();
     assert_eq!(result["certified"]["items"][0]["readings"]["by_rule"]["verdict"], "too_few_took_part");
     assert_eq!(beside.get(&open.path("record")).etag(), server.get(&open.path("record")).etag());
-    std::thread::sleep(std::time::Duration::from_secs(3));
+    wait_for_round(&[server, &beside], &[Job::Scheduler, Job::Counting]);
     let steps = open.poll.chair.get(&format!("{}/steps", open.poll.path)).ok(200);
     for action in ["close", "count"] {
         assert_eq!(steps["items"].as_array().unwrap().iter().filter(|step| step["action"] == action).count(), 1, "{steps}");

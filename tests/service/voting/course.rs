@@ -6,6 +6,7 @@ use crate::accounts::offices::{read_first_row, supervise};
 use crate::stories;
 use crate::support::election::{Election, form};
 use crate::support::server::{Answer, Server};
+use crate::support::wait::{Job, wait_for_round};
 use crate::upkeep::tasks::{find_task, list_kinds, read_list};
 use crate::voting::notices::{begun, encoded, filled, froze, seen};
 use crate::voting::opening::{Announced, BOARDS, DAY, later, make_key};
@@ -51,8 +52,8 @@ fn waiting(poll: &Announced<'_>) -> Value {
     polls.into_iter().find(|own| own["poll"] == poll.poll.as_str()).unwrap()
 }
 
-fn still_announced(poll: &Announced<'_>) {
-    std::thread::sleep(std::time::Duration::from_secs(3));
+fn still_announced(server: &Server, poll: &Announced<'_>) {
+    wait_for_round(&[server], &[Job::Scheduler]);
     assert_eq!(poll.state(), "announced");
 }
 
@@ -111,10 +112,10 @@ fn a_voting_that_begins_late_is_begun_by_a_person(server: &Server) {
     poll.wait(server, 10 * DAY);
     hangs(&poll, &notice, BOARDS[1]);
     poll.wait(server, 11 * DAY + 60);
-    still_announced(&poll);
+    still_announced(server, &poll);
     // The fifteen days are over now, and still nobody has decided to take days from the voting.
     poll.wait(server, 6 * DAY);
-    still_announced(&poll);
+    still_announced(server, &poll);
     let short = tries(&poll, "open", &json!({})).problem(422, "vote_window");
     assert_eq!(pointers(&short), ["/override_reasons/vote_window"]);
     let shown = poll.step("open", &json!({ "override_reason": "照片晚交，业主同意缩短" }));
@@ -183,7 +184,7 @@ fn a_cancelled_poll_remembers_when_its_notice_was_hung(server: &Server) {
 fn a_notice_without_a_photo_from_everywhere_needs_a_reason_that_names_it(server: &Server) {
     let (mut poll, _) = prepared(server, &json!({}));
     poll.wait(server, 21 * DAY + 60);
-    still_announced(&poll);
+    still_announced(server, &poll);
     let refused = tries(&poll, "open", &json!({ "override_reason": "公告栏已拆除" })).problem(422, "field_invalid");
     assert_eq!(pointers(&refused), ["/override_reasons/notice"]);
     poll.step("open", &json!({ "override_reasons": { "notice": "2号楼公告栏已拆除" } }));

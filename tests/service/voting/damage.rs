@@ -7,6 +7,8 @@ use yepiao::election::record::RecordStage;
 
 use crate::stories;
 use crate::support::server::Server;
+use crate::support::sqlite::connect_sqlite;
+use crate::support::wait::{Job, wait_for_round};
 use crate::voting::casting::world::Open;
 
 #[derive(diesel::QueryableByName)]
@@ -22,8 +24,7 @@ fn entry(database: &str, poll: &str, index: u64, other: Option<&str>) -> String 
     let write = |unguarded: &str| Some(format!("{unguarded};\nUPDATE log_leaves SET leaf = '{}' WHERE {place}", other?));
     let kept: Kept = match database.strip_prefix("sqlite:") {
         Some(path) => {
-            let mut connection = diesel::SqliteConnection::establish(path).unwrap();
-            connection.batch_execute("PRAGMA busy_timeout = 5000").unwrap();
+            let mut connection = connect_sqlite(path);
             let kept = read.get_result(&mut connection).unwrap();
             let wrote = write("DROP TRIGGER IF EXISTS log_leaves_no_update").map(|sql| connection.batch_execute(&sql));
             wrote.transpose().unwrap();
@@ -53,7 +54,10 @@ fn a_log_that_is_not_what_was_signed_is_not_counted(server: &Server) {
     entry(server.database(), &open.poll.poll, 1, Some(&format!("{before}\"nonce\":\"{digit}{}", &nonce[1..])));
     open.poll.wait(server, 10 * 24 * 3600);
     open.poll.comes_to("closed");
-    std::thread::sleep(std::time::Duration::from_secs(4));
+    // One round begins the count, and the next tries to add up the ballots.
+    for _ in 0..2 {
+        wait_for_round(&[server], &[Job::Counting]);
+    }
     assert_eq!(open.count()["statement"], json!(null), "trustees would sign a log that nobody's receipt is in");
     server.get(&open.path("record")).problem(404, "record_not_ready");
     // What was written is put back, and another instance goes on.

@@ -20,6 +20,7 @@ use crate::base::races::meets;
 use crate::stories;
 use crate::support::election::id_number;
 use crate::support::server::{PASSWORD, Person, Server, unset_clock};
+use crate::support::wait::{Job, retry, wait_for_round, wait_for_some};
 use crate::voting::casting::world::{Open, Voter};
 use crate::voting::notices::{begun, encoded, filled, froze, seen};
 
@@ -128,16 +129,13 @@ impl<'s> Announced<'s> {
         self.chair.get(&self.path).ok(200)["state"].as_str().unwrap().to_owned()
     }
 
-    /// Until the poll is in a state, 20 s at most.
+    /// Waits until the poll is in this state.
     #[track_caller]
     pub(crate) fn comes_to(&self, state: &str) {
-        for _ in 0..100 {
-            if self.state() == state {
-                return;
-            }
-            std::thread::sleep(std::time::Duration::from_millis(200));
-        }
-        panic!("{} and not {state}: {}", self.state(), self.chair.get(&format!("{}/opening", self.path)).text);
+        retry(|| {
+            let actual = self.state();
+            if actual == state { Ok(()) } else { Err(format!("the poll is {actual} and not {state}")) }
+        });
     }
 
     /// Names three trustees, two of whom are needed; the secrets of their links.
@@ -351,7 +349,7 @@ fn a_poll_opens_at_its_hour_once_though_two_look_and_both_slept(server: &Server)
     beside.wait(21 * DAY);
     poll.wait(server, 21 * DAY);
     poll.comes_to("open");
-    std::thread::sleep(std::time::Duration::from_secs(3));
+    wait_for_round(&[server, &beside], &[Job::Scheduler]);
     let steps = poll.chair.get(&format!("{}/steps", poll.path)).ok(200);
     let opened = steps["items"].as_array().unwrap().iter().filter(|step| step["action"] == "open").count();
     assert_eq!(opened, 1, "{steps}");
@@ -395,14 +393,10 @@ fn a_poll_whose_notice_nobody_saw_hanging_does_not_open(server: &Server) {
     seen(&poll.chair, &notice, &format!("place={}&seen=hangs", encoded(BOARDS[0]))).ok(201);
     assert_eq!(blockers(&poll), ["too_early", "notice_not_posted"]);
     poll.wait(server, 21 * DAY);
-    let mut refused = Value::Null;
-    for _ in 0..100 {
-        refused = poll.chair.get(&opening).ok(200)["due"][0]["refused"].clone();
-        if !refused.is_null() {
-            break;
-        }
-        std::thread::sleep(std::time::Duration::from_millis(200));
-    }
+    let refused = wait_for_some("the opening is refused", || {
+        let refused = poll.chair.get(&opening).ok(200)["due"][0]["refused"].take();
+        (!refused.is_null()).then_some(refused)
+    });
     assert_eq!((refused, poll.state()), (json!("notice_not_posted"), "announced".to_owned()));
     // A photo that was taken in time and is handed in late.
     let at = encoded(frozen["frozen_at"].as_str().unwrap());
@@ -483,7 +477,7 @@ fn the_service_makes_credentials_where_the_owners_accept_it(server: &Server) {
     // Cancelled before it opens: nothing happens at its time.
     poll.step("cancel", &json!({ "reason": "另行安排" }));
     poll.wait(server, 22 * DAY);
-    std::thread::sleep(std::time::Duration::from_secs(2));
+    wait_for_round(&[server], &[Job::Scheduler]);
     assert_eq!(poll.state(), "cancelled");
 }
 

@@ -1,13 +1,12 @@
 //! All instances are down when something is due. Whenever they are started again it happens, once: the opening, the end that was put
 //! off, the close, the count.
 
-use std::time::Duration;
-
 use serde_json::{Value, json};
 use yepiao::election::record::RecordStage;
 
 use crate::support::cluster::Database;
 use crate::support::server::{PASSWORD, Server};
+use crate::support::wait::{Job, wait_for_round};
 use crate::voting::casting::world::{Open, PutAway, roll};
 use crate::voting::opening::{Announced, later, make_key};
 
@@ -37,7 +36,7 @@ struct Woken<'s> {
 fn woken(server: &Server, away: PutAway, days: u32) -> Woken<'_> {
     let beside = server.program_beside();
     let open = away.on(server, days * DAY);
-    beside.wait(open.poll.waited);
+    beside.catch_up(open.poll.waited);
     Woken { open, beside }
 }
 
@@ -55,14 +54,14 @@ fn all_sleep_through_the_opening(postgres: Option<Database>) {
         (poll.community, poll.poll, poll.path, poll.chair.login, poll.waited + 22 * DAY)
     };
     server.kill();
-    server = server.started_again();
+    server = server.resumed();
     let beside = server.program_beside();
     for instance in [&server, &beside] {
-        instance.wait(waited);
+        instance.catch_up(waited);
     }
     let poll = Announced { chair: server.signs_in(&login, PASSWORD), community, poll, path, waited };
     poll.comes_to("open");
-    std::thread::sleep(Duration::from_secs(3));
+    wait_for_round(&[&server, &beside], &[Job::Scheduler]);
     let steps = poll.chair.get(&format!("{}/steps?limit=200", poll.path)).ok(200)["items"].clone();
     assert_eq!(steps.as_array().unwrap().iter().filter(|step| step["action"] == "open").count(), 1, "{steps}");
     for instance in [&server, &beside] {
@@ -106,12 +105,12 @@ fn all_sleep_through_every_hour(postgres: Option<Database>) {
         open.put_away()
     };
     server.kill();
-    server = server.started_again();
+    server = server.resumed();
 
     // Nobody was there on the day of the first end. It is not the end: people vote.
     let away = {
-        let Woken { open, beside: _beside } = woken(&server, away, 11);
-        std::thread::sleep(Duration::from_secs(3));
+        let Woken { open, beside } = woken(&server, away, 11);
+        wait_for_round(&[&server, &beside], &[Job::Scheduler]);
         assert_eq!(open.poll.state(), "open");
         let teller = open.poll.appoints("teller");
         for voter in 3..5 {
@@ -120,14 +119,14 @@ fn all_sleep_through_every_hour(postgres: Option<Database>) {
         open.put_away()
     };
     server.kill();
-    server = server.started_again();
+    server = server.resumed();
 
     // Nor on that of the second one: it is closed when somebody looks, and counted from there.
     let away = {
         let Woken { mut open, beside } = woken(&server, away, 20);
         open.poll.comes_to("closed");
         open.count_comes_to("signing");
-        std::thread::sleep(Duration::from_secs(3));
+        wait_for_round(&[&server, &beside], &[Job::Scheduler, Job::Counting]);
         assert_eq!((open.logged("\"extend\""), open.logged("\"close\""), open.logged("\"sheet\"")), (1, 1, 1));
         assert_eq!((open.steps("extend"), open.steps("close")), (1, 1));
         assert_eq!(open.begin(&open.voters[5]).ok(201)["hindrance"], "voting_ended");
@@ -147,10 +146,10 @@ fn all_sleep_through_every_hour(postgres: Option<Database>) {
         beside.kill();
         open.put_away()
     };
-    server = server.started_again();
-    let Woken { open, beside: _beside } = woken(&server, away, 1);
+    server = server.resumed();
+    let Woken { open, beside } = woken(&server, away, 1);
     open.poll.comes_to("counted");
-    std::thread::sleep(Duration::from_secs(3));
+    wait_for_round(&[&server, &beside], &[Job::Scheduler, Job::Counting]);
     assert_eq!((open.logged("\"counted\""), open.steps("count"), open.logged("\"close\"")), (1, 1, 1));
     let result = open.result();
     let options = &result["certified"]["items"][0]["options"];

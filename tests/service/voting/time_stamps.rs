@@ -6,7 +6,7 @@ use yepiao::crypto::hash::Digest;
 use crate::support::cluster::Database;
 use crate::support::server::{Server, program};
 use crate::support::stamp_authority::{Mood, StampAuthority};
-use crate::upkeep::retention::wait_for;
+use crate::support::wait::wait_for;
 use crate::voting::casting::world::Open;
 
 /// The line of `yepiao doctor` about time stamps, if there is one.

@@ -7,10 +7,9 @@ use crate::support::server::Server;
 
 /// Routes that the document says take a key.
 fn keyed() -> Vec<Route> {
-    let document = document();
+    let described = operations(&document());
     let named = |known: &Known| {
-        let described = operations(&document);
-        let found = described.into_iter().find(|(path, method, _)| known.path == path && known.method == method);
+        let found = described.iter().find(|(path, method, _)| known.path == path && known.method == method);
         let parameters = found.unwrap().2["parameters"].as_array().cloned().unwrap_or_default();
         parameters.iter().any(|parameter| parameter["name"] == "Idempotency-Key")
     };

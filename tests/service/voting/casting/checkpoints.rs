@@ -2,22 +2,16 @@
 
 use std::fs;
 use std::path::Path;
-use std::time::Duration;
 
 use super::world::Open;
 use crate::support::server::{Server, program};
+use crate::support::wait::wait_for_some;
 
 /// Waits until the file has the checkpoint that the service publishes, and returns it.
 #[track_caller]
 fn wait_until_saved(server: &Server, open: &Open<'_>, file: &Path) -> String {
     let published = server.get(&open.path("log/checkpoint")).text;
-    for _ in 0..1200 {
-        if fs::read_to_string(file).is_ok_and(|saved| saved == published) {
-            return published;
-        }
-        std::thread::sleep(Duration::from_millis(50));
-    }
-    panic!("the checkpoint was not saved within a minute");
+    wait_for_some("the checkpoint is saved", || fs::read_to_string(file).ok().filter(|saved| *saved == published))
 }
 
 #[test]

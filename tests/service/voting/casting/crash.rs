@@ -15,6 +15,7 @@ use yepiao::election::log::receipt::Receipt;
 use super::world::{Open, digests};
 use crate::support::cluster::Database;
 use crate::support::server::{Answer, Server};
+use crate::support::wait::{HANG_LIMIT, wait_for_some};
 
 const VOTERS: u32 = 40;
 const ROUNDS: usize = 10;
@@ -35,7 +36,7 @@ fn cast(server: &Server, path: &str, ready: &Ready) -> Option<Answer> {
 /// `shift`: each time elsewhere in the middle.
 fn power_cuts_take_no_ballot_back(postgres: Option<Database>, shift: usize) {
     let mut server = Server::of_the_program(postgres);
-    let (path, phi, opening, waited, ready): (String, String, Opening, u32, Vec<Ready>) = {
+    let (path, phi, opening, ready): (String, String, Opening, Vec<Ready>) = {
         let open = Open::new(&server, VOTERS);
         let teller = open.poll.appoints("teller");
         let make = |voter| {
@@ -44,13 +45,14 @@ fn power_cuts_take_no_ballot_back(postgres: Option<Database>, shift: usize) {
         };
         let ready = open.voters.iter().map(make).collect();
         let path = open.path("").trim_end_matches('/').to_owned();
-        (path, open.election.phi().to_owned(), open.opening.clone(), open.poll.waited, ready)
+        (path, open.election.phi().to_owned(), open.opening.clone(), ready)
     };
     // By ballot: what was answered.
     let acknowledged: Mutex<BTreeMap<usize, Value>> = Mutex::default();
     for round in 0..ROUNDS {
         let next = AtomicUsize::new(0);
         let known = acknowledged.lock().unwrap().len();
+        let (notify, acknowledgements) = std::sync::mpsc::channel();
         std::thread::scope(|scope| {
             for _ in 0..3 {
                 scope.spawn(|| {
@@ -63,23 +65,19 @@ fn power_cuts_take_no_ballot_back(postgres: Option<Database>, shift: usize) {
                         let Some(answer) = cast(&server, &path, ready) else { return };
                         if answer.status == 201 {
                             acknowledged.lock().unwrap().insert(at, answer.ok(201));
+                            notify.send(()).unwrap();
                         }
                     }
                 });
             }
             // Somewhere in the middle, each round elsewhere.
             let wanted = (known + 1 + (round + shift) % 3).min(ready.len());
-            for _ in 0..200 {
-                if acknowledged.lock().unwrap().len() >= wanted {
-                    break;
-                }
-                std::thread::sleep(std::time::Duration::from_millis(10));
+            for _ in known..wanted {
+                acknowledgements.recv_timeout(HANG_LIMIT).expect("a receipt");
             }
             server.kill();
         });
-        server = server.started_again();
-        // The clock begins anew.
-        server.wait(waited);
+        server = server.resumed();
     }
     let acknowledged = acknowledged.into_inner().unwrap();
     assert!(acknowledged.len() >= ROUNDS, "{}", acknowledged.len());
@@ -106,14 +104,10 @@ fn power_cuts_take_no_ballot_back(postgres: Option<Database>, shift: usize) {
     assert_eq!(kept(), 1 + u64::from(VOTERS), "every ballot once");
     // And counts once.
     server.wait(12 * 24 * 3600);
-    let mut count = Value::Null;
-    for _ in 0..300 {
-        count = server.get(&format!("{path}/count")).ok(200);
-        if count["stage"] == "signing" {
-            break;
-        }
-        std::thread::sleep(std::time::Duration::from_millis(100));
-    }
+    let count = wait_for_some("the sums", || {
+        let count = server.get(&format!("{path}/count")).ok(200);
+        (count["stage"] == "signing").then_some(count)
+    });
     assert_eq!((&count["stage"], &count["ballots"]), (&json!("signing"), &json!(VOTERS)), "{count}");
     assert!(kept() > 1 + u64::from(VOTERS), "the close");
     // Everything was logged that can be, and nothing of it by which somebody could vote or be known.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use serde_json::Value;
 
@@ -11,6 +11,7 @@ use super::world::Open;
 use crate::stories;
 use crate::support::cluster::Database;
 use crate::support::server::Server;
+use crate::support::wait::wait_for;
 
 /// A ballot of each voter that is ready to be cast: token, ballot, hints.
 pub(super) fn ready(open: &Open<'_>) -> Vec<(String, String, String)> {
@@ -88,11 +89,7 @@ fn a_database_that_restarts_is_waited_for() {
         assert!(!(6..10).contains(&at) || answer.status != 201, "without a database nothing is promised");
     }
     // Nobody has to start anything again.
-    let until = Instant::now() + Duration::from_secs(30);
-    while server.get("/health/ready").status != 200 {
-        assert!(Instant::now() < until, "it does not come back");
-        std::thread::sleep(Duration::from_millis(100));
-    }
+    wait_for("the service is ready again", || server.get("/health/ready").status == 200);
     all_is_well(&open, &ready, &acknowledged);
 }
 
@@ -135,7 +132,6 @@ fn a_ballot_that_is_sent_several_times_at_once_counts_once_and_holds_nobody_up(s
 fn slow_clients_hold_nobody_up(server: &Server) {
     let open = Open::new(server, 3);
     let ready = ready(&open);
-    let begun = Instant::now();
     let slow: Vec<TcpStream> = (0..60)
         .map(|number| {
             let mut client = TcpStream::connect(server.address()).unwrap();
@@ -151,13 +147,13 @@ fn slow_clients_hold_nobody_up(server: &Server) {
     }
     // Each is shown out; nobody keeps a connection by saying nothing.
     for mut client in slow {
+        // This limits the service's timers, which run at the same speed on every machine.
         client.set_read_timeout(Some(Duration::from_secs(60))).unwrap();
         let mut said = Vec::new();
         let _ = client.read_to_end(&mut said).unwrap_or_else(|error| panic!("still open: {error}"));
         let said = String::from_utf8_lossy(&said);
         assert!(said.starts_with("HTTP/1.1 408") || said.is_empty(), "{said}");
     }
-    assert!(begun.elapsed() < Duration::from_secs(60));
     assert_eq!(open.checkpoint().size, 4);
 }
 

@@ -2,7 +2,6 @@
 
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
-use std::time::Duration;
 
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, PgConnection};
@@ -11,6 +10,7 @@ use serde_json::json;
 use super::world::Open;
 use crate::support::cluster::{is_root, programs};
 use crate::support::server::{Answer, Said, Server, program};
+use crate::support::wait::wait_for_some;
 
 /// Runs each line of its input as a command and answers with its exit code. When the input ends, it removes the servers.
 const KEEPER: &str = r#"
@@ -87,14 +87,7 @@ impl Drop for Servers {
 
 /// Asks again while the service is busy, as a phone does.
 pub(super) fn until_served(ask: impl Fn() -> Answer) -> Answer {
-    for _ in 0..300 {
-        let answer = ask();
-        if !answer.text.contains(r#""code":"busy""#) {
-            return answer;
-        }
-        std::thread::sleep(Duration::from_millis(100));
-    }
-    panic!("the service stays busy");
+    wait_for_some("the service is no longer busy", || Some(ask()).filter(|answer| !answer.text.contains(r#""code":"busy""#)))
 }
 
 /// Runs an operator's command beside the service.

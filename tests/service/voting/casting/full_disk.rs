@@ -3,7 +3,6 @@
 //! Bounded: a cluster of its own on a disk in memory, 24 ballots, and what waits gives up after a minute.
 
 use std::collections::BTreeMap;
-use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
@@ -11,6 +10,7 @@ use super::disturbed::{all_is_well, ready};
 use super::world::Open;
 use crate::support::cluster::SmallDisk;
 use crate::support::server::{Answer, Server};
+use crate::support::wait::wait_for;
 
 /// MiB. A fresh cluster has about 25 and two segments of its log of 16 each.
 const DISK: u32 = 112;
@@ -92,11 +92,7 @@ fn where_postgres_cannot_write_its_log_nothing_is_promised_until_it_can() {
     // There is room, and somebody starts the database; the service finds it again by itself.
     disk.free();
     disk.start();
-    let until = Instant::now() + Duration::from_secs(60);
-    while server.get("/health/ready").status != 200 {
-        assert!(Instant::now() < until, "it does not come back");
-        std::thread::sleep(Duration::from_millis(100));
-    }
+    wait_for("the service is ready again", || server.get("/health/ready").status == 200);
     acknowledged.insert(BEFORE, cast(BEFORE).ok(201));
     all_is_well(&open, &ready, &acknowledged);
 }

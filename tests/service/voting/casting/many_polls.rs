@@ -6,13 +6,15 @@ use std::net::TcpStream;
 use std::time::Duration;
 
 use diesel::connection::SimpleConnection;
-use diesel::{Connection as _, PgConnection, RunQueryDsl as _, SqliteConnection};
+use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 use serde_json::json;
 
 use super::disturbed::{all_is_well, ready};
 use super::world::{Open, alter, roll};
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Server};
+use crate::support::sqlite::connect_sqlite;
+use crate::support::wait::{Job, read_metric, wait_for_metric, wait_for_round};
 use crate::voting::opening::{Announced, DAY, later, make_key};
 
 const POLL_LOADS: &str = "yepiao_cache_loads_total{kind=\"poll\"}";
@@ -22,22 +24,6 @@ const STATEMENTS: &str = "yepiao_database_statements_total";
 const ROUNDS: &str = "yepiao_scheduler_rounds_total";
 const CHECKED: &str = "yepiao_ballots_checked_total";
 const COMMITS: &str = "yepiao_ballot_commits_total";
-
-fn read_metric(server: &Server, name: &str) -> u64 {
-    let text = server.get("/metrics").text;
-    text.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')).map_or(0, |value| value.parse().unwrap())
-}
-
-#[track_caller]
-fn wait_for_metric(server: &Server, name: &str, least: u64) {
-    for _ in 0..3000 {
-        if read_metric(server, name) >= least {
-            return;
-        }
-        std::thread::sleep(Duration::from_millis(20));
-    }
-    panic!("{name} did not reach {least}");
-}
 
 /// So many estates whose polls are open at the same time.
 fn open_polls(server: &Server, count: usize, voters: u32) -> Vec<Open<'_>> {
@@ -75,7 +61,7 @@ fn open_polls(server: &Server, count: usize, voters: u32) -> Vec<Open<'_>> {
 /// Begins a transaction with this statement. Its locks are held until the connection is dropped.
 fn hold_lock(server: &Server, statement: &str) -> Box<dyn SimpleConnection> {
     let (mut connection, begin): (Box<dyn SimpleConnection>, _) = match server.database().strip_prefix("sqlite:") {
-        Some(path) => (Box::new(SqliteConnection::establish(path).unwrap()), "PRAGMA busy_timeout = 5000; BEGIN IMMEDIATE"),
+        Some(path) => (Box::new(connect_sqlite(path)), "BEGIN IMMEDIATE"),
         None => (Box::new(PgConnection::establish(server.database()).unwrap()), "BEGIN"),
     };
     connection.batch_execute(&format!("{begin}; {statement}")).unwrap();
@@ -168,8 +154,8 @@ fn closed_polls_keep_their_records_and_cost_nothing_while_they_wait() {
         &server,
         "INSERT INTO poll_timers (poll_id, action, due_at, try_at) SELECT id, 'final', 0, 0 FROM polls WHERE id LIKE 'copy-%'",
     );
-    wait_for_metric(&server, ROUNDS, read_metric(&server, ROUNDS) + 2);
-    let mut connection = SqliteConnection::establish(server.database().strip_prefix("sqlite:").unwrap()).unwrap();
+    wait_for_round(&[&server], &[Job::Scheduler]);
+    let mut connection = connect_sqlite(server.database().strip_prefix("sqlite:").unwrap());
     let tried = diesel::sql_query(
         "SELECT count(*) AS count FROM poll_timers WHERE poll_id LIKE 'copy-%' AND (try_at > 0 OR done_at > 0)",
     );

@@ -8,6 +8,7 @@ use super::world::{Open, Voter, alter, is_told_of, roll};
 use crate::stories;
 use crate::support::election::{codes, next_code};
 use crate::support::server::{Answer, Person, Server};
+use crate::support::wait::wait_for;
 use crate::voting::opening::Announced;
 
 /// An open poll of six owners. On its roll, these phones stand in the place of others.
@@ -130,12 +131,9 @@ fn a_shared_phone_gets_one_reminder_and_equal_notices_a_minute_apart(server: &Se
         message["state"] == "waiting" && message["at"].as_str().unwrap().parse::<jiff::Timestamp>().unwrap() > server.now()
     };
     next(server, "ballot_received", 0);
-    for _ in 0..600 {
-        if came(server, PHONE, "ballot_received").len() == 2 || queued("ballot_received").iter().any(is_put_off) {
-            break;
-        }
-        std::thread::sleep(std::time::Duration::from_millis(50));
-    }
+    wait_for("the second message is sent or put off", || {
+        came(server, PHONE, "ballot_received").len() == 2 || queued("ballot_received").iter().any(is_put_off)
+    });
     server.wait(63);
     next(server, "ballot_received", 1);
     let outbox = server.get("/api/test-outbox").ok(200);

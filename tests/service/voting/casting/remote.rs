@@ -1,7 +1,5 @@
 //! Owners who are far away: a slip by message, a code, the credential; and whoever has only a part of that.
 
-use std::time::{Duration, Instant};
-
 use serde_json::{Value, json};
 use yepiao::api::Rates;
 
@@ -12,6 +10,8 @@ use crate::owners::claims::{of, submit};
 use crate::stories;
 use crate::support::election::{codes, next_code};
 use crate::support::server::{Answer, PASSWORD, Person, Server};
+use crate::support::sqlite::connect_sqlite;
+use crate::support::wait::wait_for_some;
 use crate::voting::opening::Announced;
 
 /// The owner of 1-1-101, whose phone the frozen list has.
@@ -37,14 +37,7 @@ pub(crate) fn came(server: &Server, phone: &str, template: &str) -> Vec<String> 
 /// What comes to the phone after those before.
 #[track_caller]
 pub(super) fn next(server: &Server, template: &str, before: usize) -> String {
-    let begun = Instant::now();
-    loop {
-        if let Some(text) = came(server, PHONE, template).get(before) {
-            return text.clone();
-        }
-        assert!(begun.elapsed() < Duration::from_secs(30), "no {template} came");
-        std::thread::sleep(Duration::from_millis(20));
-    }
+    wait_for_some(template, || came(server, PHONE, template).get(before).cloned())
 }
 
 /// The serial in the message that comes after those before.
@@ -113,7 +106,7 @@ pub(super) fn count(server: &Server, rows: &str) -> i64 {
     }
     let asked = diesel::sql_query(format!("SELECT count(*) AS count FROM {rows}"));
     let found: Count = match server.database().strip_prefix("sqlite:") {
-        Some(path) => asked.get_result(&mut diesel::SqliteConnection::establish(path).unwrap()).unwrap(),
+        Some(path) => asked.get_result(&mut connect_sqlite(path)).unwrap(),
         None => asked.get_result(&mut diesel::PgConnection::establish(server.database()).unwrap()).unwrap(),
     };
     found.count

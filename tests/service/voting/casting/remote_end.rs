@@ -8,6 +8,7 @@ use super::world::{Open, Voter, last_four, roll};
 use crate::owners::messages::reports;
 use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};
+use crate::support::wait::{Job, wait_for, wait_for_round};
 use crate::voting::opening::Announced;
 
 const DAY: u32 = 24 * 3600;
@@ -112,13 +113,10 @@ fn a_slip_whose_message_failed_is_no_slip_that_was_sent(server: &Server) {
     let second = sends(&chair, &open.poll.path, far).ok(202)["id"].as_str().unwrap().to_owned();
     serial(server, 1);
     // The carrier has it, and then says that it did not arrive.
-    for _ in 0..100 {
+    wait_for("the report is accepted", || {
         reports(server, &second, "failed").ok(204);
-        if state() == "not_sent" {
-            break;
-        }
-        std::thread::sleep(std::time::Duration::from_millis(50));
-    }
+        state() == "not_sent"
+    });
     assert_eq!((state(), stair()), (json!("not_sent"), [0, 1]));
     // What the voter has is the first one.
     prints_another(&open, &chair, far);
@@ -152,7 +150,7 @@ fn a_poll_that_is_called_off_sends_no_slip_in_the_morning(server: &Server) {
     let cancel = chair.request("POST", &format!("{}/cancel", open.poll.path)).header("If-Match", &etag);
     cancel.json(&json!({ "reason": "名册有误" })).send().ok(200);
     let chair = by_day(server, &chair);
-    std::thread::sleep(std::time::Duration::from_secs(2));
+    wait_for_round(&[server], &[Job::Sms]);
     assert!(came(server, PHONE, "slip_sent").is_empty());
     assert_eq!(listed(&open, &chair, "slip_sent")[0]["because"], "expired");
     assert_eq!((kept(server), traces(server)), (0, [0; 4]));

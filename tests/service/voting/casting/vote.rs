@@ -4,7 +4,6 @@ use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
 use std::path::Path;
 use std::process::{Child, ChildStderr, Command, Stdio};
-use std::time::Duration;
 
 use serde_json::{Value, json};
 use yepiao::election::log::note::Note;
@@ -14,6 +13,7 @@ use super::organiser::of_room;
 use super::world::{Open, Voter, last_four, name};
 use crate::support::gateway::GatewayKey;
 use crate::support::server::Server;
+use crate::support::wait::wait_for_some;
 
 /// Messages of a kind that went to phones.
 fn sent(server: &Server, template: &str) -> Vec<Value> {
@@ -24,14 +24,7 @@ fn sent(server: &Server, template: &str) -> Vec<Value> {
 /// Waits until there are so many.
 #[track_caller]
 fn comes(server: &Server, template: &str, count: usize) -> Vec<Value> {
-    for _ in 0..200 {
-        let sent = sent(server, template);
-        if sent.len() >= count {
-            return sent;
-        }
-        std::thread::sleep(Duration::from_millis(100));
-    }
-    panic!("{template}: {:?}", sent(server, template));
+    wait_for_some(template, || Some(sent(server, template)).filter(|sent| sent.len() >= count))
 }
 
 /// One run of the program: how it ended, and what it said.

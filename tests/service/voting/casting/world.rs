@@ -19,6 +19,8 @@ use yepiao::election::possession::Possession;
 use zeroize::Zeroizing;
 
 use crate::support::server::{Answer, PASSWORD, Person, Server};
+use crate::support::sqlite::connect_sqlite;
+use crate::support::wait::wait_for;
 use crate::voting::opening::{Announced, Program, make_key};
 
 /// Where the service says it is.
@@ -94,9 +96,7 @@ impl PutAway {
     /// On a server that was just started: so much later, with the chair signed in.
     pub(crate) fn on<'s>(self, server: &'s Server, later: u32) -> Open<'s> {
         let waited = self.waited + later;
-        // The clock goes 49 days at once, at most.
-        (0..waited / (40 * DAY)).for_each(|_| server.wait(40 * DAY));
-        server.wait(waited % (40 * DAY));
+        server.catch_up(waited);
         let chair = server.signs_in(&self.chair, PASSWORD);
         let poll = Announced { chair, community: self.community, poll: self.poll, path: self.path, waited };
         let Self { election, opening, voters, trustees, .. } = self;
@@ -298,25 +298,18 @@ pub(crate) fn digests(list: &Value) -> Vec<Digest> {
 /// Waits until a message of a kind goes to a phone.
 #[track_caller]
 pub(crate) fn is_told_of(server: &Server, phone: &str, template: &str) {
-    for _ in 0..200 {
-        let kept: Value = server.get("/api/test-outbox").ok(200);
-        if kept.as_array().unwrap().iter().any(|message| message["phone"] == phone && message["template"] == template) {
-            return;
-        }
-        std::thread::sleep(std::time::Duration::from_millis(100));
-    }
-    panic!("no {template} came to {phone}");
+    wait_for(&format!("{template} for {phone}"), || {
+        let outbox = server.get("/api/test-outbox").ok(200);
+        outbox.as_array().unwrap().iter().any(|message| message["phone"] == phone && message["template"] == template)
+    });
 }
 
 /// Changes rows as a dying disk would.
 pub(crate) fn alter(server: &Server, sql: &str) {
     use diesel::connection::SimpleConnection as _;
-    use diesel::{Connection as _, PgConnection, SqliteConnection};
+    use diesel::{Connection as _, PgConnection};
     match server.database().strip_prefix("sqlite:") {
-        Some(path) => {
-            let mut connection = SqliteConnection::establish(path).unwrap();
-            connection.batch_execute(&format!("PRAGMA busy_timeout = 5000; {sql}")).unwrap();
-        }
+        Some(path) => connect_sqlite(path).batch_execute(sql).unwrap(),
         None => PgConnection::establish(server.database()).unwrap().batch_execute(sql).unwrap(),
     }
 }

@@ -1,13 +1,13 @@
 //! Machine, disk, clock and database each fail once while people vote.
 
 use std::process::Command;
-use std::time::Duration;
 
 use serde_json::Value;
 use yepiao::election::record::RecordStage;
 
 use crate::support::cluster::{Database, SmallDisk, programs};
 use crate::support::server::{Server, program};
+use crate::support::wait::{Job, wait_for_round};
 use crate::voting::casting::world::{Open, alter};
 
 const VOTERS: u32 = 16;
@@ -51,7 +51,7 @@ fn the_clock_jumps(open: &Open<'_>) {
     open.server.wait(JUMP);
     open.server.get("/health/ready").problem(503, "clock_doubted");
     // Timed steps have their turn, and must not take it.
-    std::thread::sleep(Duration::from_secs(3));
+    wait_for_round(&[open.server], &[Job::Scheduler]);
     assert_eq!(open.server.get(open.path("").trim_end_matches('/')).ok(200)["state"], "open");
 }
 

@@ -11,6 +11,7 @@ use super::{FIVE, FOUR, TIED, choice, owner, voter_of};
 use crate::governance::terms;
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Server};
+use crate::support::wait::wait_for;
 use crate::voting::casting::world::{Open, alter};
 
 const SEED: &str = "03 08 11 19 25 31 + 07";
@@ -125,9 +126,7 @@ fn a_lot_that_anybody_repeats_decides_between_equal_votes(server: &Server) {
     assert_seated(&open);
     alter(server, "DELETE FROM terms; DELETE FROM term_polls");
     open.poll.wait(server, 601);
-    for _ in (0..100).take_while(|_| terms::current(&open.poll.chair, &open.poll.community).is_null()) {
-        std::thread::sleep(std::time::Duration::from_millis(200));
-    }
+    wait_for("the term", || !terms::current(&open.poll.chair, &open.poll.community).is_null());
     assert_seated(&open);
     let other = server.beside();
     other.wait(open.poll.waited);

@@ -8,6 +8,7 @@ use super::votes::{Choice, Voting};
 use super::weight;
 use crate::stories;
 use crate::support::server::{Server, program};
+use crate::support::wait::{Job, wait_for_round};
 use crate::upkeep::tasks::{list_kinds, read_list};
 use crate::voting::casting::world::{Open, roll};
 use crate::voting::opening::{Announced, later};
@@ -69,7 +70,7 @@ fn counted(server: &Server, before: [usize; 2], device: usize, paper: usize) -> 
 
     // The first end passes, and nothing closes.
     comes(server, &mut voting, &mut desk, end + 3600);
-    std::thread::sleep(std::time::Duration::from_secs(3));
+    wait_for_round(&[server], &[Job::Scheduler]);
     assert_eq!(voting.open.poll.state(), "open");
     let token = voting.attended(&desk.tellers[0], &SIX[device]);
     voting.casts(server, &token, &SIX[device], IN_FAVOUR);

@@ -1,7 +1,5 @@
 //! Who votes how.
 
-use std::time::{Duration, Instant};
-
 use serde_json::{Value, json};
 use yepiao::crypto::seed::Seed;
 use yepiao::election::ballot::make::{Sealer, Selection};
@@ -10,6 +8,7 @@ use yepiao::election::json::to_canonical;
 use super::estate::Owner;
 use crate::support::election::codes;
 use crate::support::server::{Answer, Person, Server};
+use crate::support::wait::wait_for_some;
 use crate::voting::casting::remote::{asks, begins, came, releases, sends, serial_in};
 use crate::voting::casting::world::{Open, Voter, rng};
 
@@ -33,15 +32,7 @@ pub(super) struct Choice<'c> {
 /// What comes at one of two instances behind what was there before.
 #[track_caller]
 fn arrives(at: [&Server; 2], before: [usize; 2], there: impl Fn(&Server) -> Vec<String>) -> String {
-    let begun = Instant::now();
-    loop {
-        let come = at.into_iter().zip(before).find_map(|(instance, before)| there(instance).get(before).cloned());
-        if let Some(come) = come {
-            return come;
-        }
-        assert!(begun.elapsed() < Duration::from_secs(30), "no message came");
-        std::thread::sleep(Duration::from_millis(20));
-    }
+    wait_for_some("a message", || at.into_iter().zip(before).find_map(|(instance, before)| there(instance).get(before).cloned()))
 }
 
 impl<'s> Voting<'s> {
