@@ -1,9 +1,11 @@
 //! `yepiao demo`, as whoever tries the program for the first time runs it.
 
 use std::collections::BTreeSet;
+use std::ffi::OsString;
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
+use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use minreq::{Method, Request};
@@ -24,6 +26,9 @@ struct Demo {
 /// Of the demo's voters, so many vote on paper.
 const PAPERS: u64 = 52;
 
+/// Ends a test that hangs. It is far longer than any step takes, even on a busy machine.
+const HANG_LIMIT: Duration = Duration::from_secs(900);
+
 fn yepiao(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     command.args(["--lang", "en"]).args(arguments).env_clear();
@@ -36,7 +41,7 @@ fn items(list: &Value) -> &[Value] {
 
 /// Sends a request, with a body unless that is null. Returns the status and the answer.
 fn answer(request: Request, body: &Value) -> (i32, Value) {
-    let request = request.with_timeout(60);
+    let request = request.with_timeout(HANG_LIMIT.as_secs());
     let request = if body.is_null() {
         request
     } else {
@@ -66,7 +71,7 @@ impl Demo {
     }
 
     fn get(&self, path: &str) -> minreq::Response {
-        minreq::get(format!("{}/{path}", self.origin)).with_timeout(30).send().unwrap()
+        minreq::get(format!("{}/{path}", self.origin)).with_timeout(HANG_LIMIT.as_secs()).send().unwrap()
     }
 
     fn json(&self, path: &str) -> Value {
@@ -96,7 +101,7 @@ impl Demo {
         let (community, poll) = (known["community"].as_str().unwrap(), known["poll"].as_str().unwrap());
         let post = |path: &str, body: &Value, token: &str| {
             let request =
-                minreq::post(format!("{}/{path}", self.origin)).with_timeout(30).with_header("Content-Type", "application/json");
+                minreq::post(format!("{}/{path}", self.origin)).with_timeout(HANG_LIMIT.as_secs()).with_header("Content-Type", "application/json");
             request.with_header("Authorization", format!("Bearer {token}")).with_body(body.to_string()).send().unwrap()
         };
         let signs_in = |login: &str| -> String {
@@ -115,7 +120,7 @@ impl Demo {
         let digest = notices["items"][0]["digest"].as_str().unwrap().to_owned();
         printed.push(self.get(&format!("api/v1/public/notices/{digest}/print")));
         for sheet in [format!("polls/{poll}/sheets/proxy_form"), format!("polls/{poll}/doors/lists"), "board/poster".to_owned()] {
-            let request = minreq::get(format!("{}/{community}/{sheet}", self.origin)).with_timeout(30);
+            let request = minreq::get(format!("{}/{community}/{sheet}", self.origin)).with_timeout(HANG_LIMIT.as_secs());
             printed.push(request.with_header("Authorization", format!("Bearer {chair}")).send().unwrap());
         }
         for page in printed {
@@ -137,7 +142,7 @@ impl Demo {
         input.write_all("1 3 5\n1\n2\n3\n".as_bytes()).unwrap();
         let begun = Instant::now();
         let code = loop {
-            assert!(begun.elapsed() < Duration::from_secs(60), "no code came");
+            assert!(begun.elapsed() < HANG_LIMIT, "no code came");
             match self.codes().pop().filter(|newest| Some(newest) != before.as_ref()) {
                 Some(text) => break text.split(|c: char| !c.is_ascii_digit()).find(|part| part.len() == 6).unwrap().to_owned(),
                 None => std::thread::sleep(Duration::from_millis(50)),
@@ -164,7 +169,7 @@ impl Demo {
     /// Clicks twice on one of the tour's buttons and waits. Returns the tour's state.
     fn job(&self, name: &str) -> Value {
         assert_eq!(self.post(&format!("api/demo/{name}"), &Value::Null).0, 202);
-        match minreq::post(format!("{}/api/demo/{name}", self.origin)).with_timeout(60).send() {
+        match minreq::post(format!("{}/api/demo/{name}", self.origin)).with_timeout(HANG_LIMIT.as_secs()).send() {
             Ok(second) => assert_eq!(second.status_code, 202),
             // The first click may have begun to replace the service.
             Err(error) => assert_eq!(name, "restart", "{error}"),
@@ -172,12 +177,12 @@ impl Demo {
         let begun = Instant::now();
         loop {
             // Nobody answers while the service is replaced.
-            let asked = minreq::get(format!("{}/api/demo/tour", self.origin)).with_timeout(30).send();
+            let asked = minreq::get(format!("{}/api/demo/tour", self.origin)).with_timeout(HANG_LIMIT.as_secs()).send();
             let tour: Value = asked.ok().and_then(|answer| serde_json::from_slice(answer.as_bytes()).ok()).unwrap_or_default();
             if tour["busy"] == false {
                 return tour;
             }
-            assert!(begun.elapsed() < Duration::from_secs(900), "{name}: {tour}");
+            assert!(begun.elapsed() < HANG_LIMIT, "{name}: {tour}");
             std::thread::sleep(Duration::from_millis(250));
         }
     }
@@ -292,6 +297,45 @@ impl Drop for Demo {
     }
 }
 
+/// What the demo's first run leaves behind. The tests share it, because it takes hundreds of ballots to make.
+struct FirstRun {
+    folder: String,
+    said: String,
+    files: Vec<(OsString, Vec<u8>)>,
+}
+
+impl FirstRun {
+    fn new() -> Self {
+        let within = tempfile::tempdir().unwrap();
+        let folder = within.path().join("demo");
+
+        let demo = Demo::started(&folder, &["--port", "0"]);
+        let said = demo.said.clone();
+        demo.stopped();
+
+        let entries = std::fs::read_dir(&folder).unwrap().map(Result::unwrap);
+        let files = entries.map(|entry| (entry.file_name(), std::fs::read(entry.path()).unwrap())).collect();
+
+        Self { folder: folder.display().to_string(), said, files }
+    }
+
+    /// Only one copy can run at a time, because the slips name the port.
+    fn lock() -> MutexGuard<'static, Self> {
+        static SHARED: LazyLock<Mutex<FirstRun>> = LazyLock::new(|| Mutex::new(FirstRun::new()));
+
+        SHARED.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn start_copy(&self, folder: &Path) -> Demo {
+        std::fs::create_dir(folder).unwrap();
+        for (name, content) in &self.files {
+            std::fs::write(folder.join(name), content).unwrap();
+        }
+
+        Demo::started(folder, &[])
+    }
+}
+
 /// A command that cannot be done; why.
 fn impossible(arguments: &[&str]) -> String {
     let out = yepiao(arguments).stdin(Stdio::null()).output().unwrap();
@@ -303,13 +347,15 @@ fn impossible(arguments: &[&str]) -> String {
 fn an_estate_votes_in_one_command_and_a_newcomer_with_it() {
     let within = tempfile::tempdir().unwrap();
     let folder = within.path().join("demo");
-    let demo = Demo::started(&folder, &["--port", "0"]);
-    assert_eq!(demo.said.lines().next(), Some(format!("Open in a browser: {}/", demo.origin).as_str()));
+    let first_run = FirstRun::lock();
+    let demo = first_run.start_copy(&folder);
+
+    let FirstRun { said, folder: data, .. } = &*first_run;
+    assert_eq!(said.lines().next(), Some(format!("Open in a browser: {}/", demo.origin).as_str()));
     demo.is_believable();
     // Nobody can take it for a vote: neither on a page nor in any answer.
-    assert!(demo.said.contains("nothing is secret"));
+    assert!(said.contains("nothing is secret"));
     // Everything to look at and to try stands there, as it can be copied.
-    let (said, data) = (&demo.said, folder.display());
     for printed in [
         format!("{}/p/", demo.origin),
         format!("{}/api/test-outbox", demo.origin),
@@ -453,7 +499,9 @@ fn meddles_with_the_count(demo: &Demo) {
 fn the_tour_reaches_the_result_whatever_the_visitor_did_and_begins_again() {
     let within = tempfile::tempdir().unwrap();
     let folder = within.path().join("demo");
-    let demo = Demo::started(&folder, &["--port", "0"]);
+    let first_run = FirstRun::lock();
+    let demo = first_run.start_copy(&folder);
+
     meddles_with_the_voting(&demo);
     demo.reaches("close", "closed");
     let (status, refusal) = demo.post("api/demo/slips", &Value::Null);

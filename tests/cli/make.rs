@@ -54,14 +54,14 @@ fn what_cannot_be_simulated_is_said() {
         assert!(said(&refused).contains(message), "{}", said(&refused));
         assert!(!folder.path().join("out").exists());
     }
-    // Nobody waits an hour for what cannot be written in the end.
-    let begun = std::time::Instant::now();
+    // Nobody waits an hour for what cannot be written in the end. The limit on CPU time ends a program that begins the work.
     let large = ["--voters", "50000", "--candidates", "99", "--seats", "11", "--matters", "50", "--revotes", "20000"];
     let more = ["--trustees", "1-of-1", "--out", "out", "--lang", "en"];
-    let refused = yepiao(folder.path(), &[&["simulate"], large.as_slice(), &more].concat());
+    let limited = ["-c", "ulimit -t 20 && exec \"$@\"", "sh", env!("CARGO_BIN_EXE_yepiao"), "simulate"];
+    let refused = Command::new("sh").current_dir(&folder).args(limited).args(large).args(more).output().unwrap();
     assert_eq!(refused.status.code(), Some(2));
     assert!(said(&refused).contains("out: a record holds at most ") && said(&refused).contains(" ballots"), "{}", said(&refused));
-    assert!(begun.elapsed() < std::time::Duration::from_secs(20) && !folder.path().join("out").exists());
+    assert!(!folder.path().join("out").exists());
     let refused = yepiao(folder.path(), &["simulate", "--voters", "50001", "--lang", "en"]);
     assert!(said(&refused).contains("50001 is not in 1..=50000"), "{}", said(&refused));
     for (candidates, seats) in [("2", "3"), ("4", "5"), ("4", "0")] {

@@ -150,11 +150,26 @@ fn the_json_of_what_is_wrong() {
 
 #[test]
 fn reports_fit_the_terminal_and_name_every_check() {
+    let mut archives = pack::files(include_bytes!("../vectors/forged.tar.zst"));
+    // A file that does not begin like an archive gets an error message instead of a report.
+    archives.retain(|_, bytes| bytes.starts_with(b"BELENIOS"));
+
+    assert_reports_fit_the_terminal(&archives, 7);
+}
+
+#[test]
+#[ignore = "tests scale"]
+fn reports_of_larger_archives_fit_the_terminal_and_name_every_check() {
+    assert_reports_fit_the_terminal(&ARCHIVES, 3);
+}
+
+/// Checks one in `step` of the tampered archives.
+fn assert_reports_fit_the_terminal(archives: &BTreeMap<String, Vec<u8>>, step: usize) {
     let desk = Desk::new();
     let some = ["b_", "w_", "k_", "q_", "a_", "e_", "d_", "r_"];
     let mut seen = 0;
-    for (name, bytes) in ARCHIVES.iter().filter(|(name, _)| some.iter().any(|some| name.contains(&format!("/{some}")))).step_by(3)
-    {
+    let is_tampered = |name: &str| some.iter().any(|prefix| name.trim_start_matches("tampered/").starts_with(prefix));
+    for (name, bytes) in archives.iter().filter(|(name, _)| is_tampered(name)).step_by(step) {
         seen += 1;
         desk.put("a.bel", bytes);
         for lang in ["zh", "en"] {

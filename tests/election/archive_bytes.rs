@@ -1,4 +1,6 @@
 //! Every flipped bit and every cut of an archive is noticed. Not unit tests, because they take minutes without optimisation.
+//!
+//! The work grows with the square of the archive's length, so the longer sweeps count as tests of scale.
 
 #![allow(clippy::as_conversions, reason = "the numbers are small and known")]
 
@@ -10,6 +12,7 @@ use yepiao::election::archive::{ArchiveFault, FaultClass, Reader, SetupFiles, Ti
 use yepiao::election::count::Count;
 
 #[test]
+#[ignore = "tests scale"]
 fn every_flipped_bit_is_noticed() {
     let mut archive = ours();
     for at in 0..archive.len() {
@@ -21,9 +24,7 @@ fn every_flipped_bit_is_noticed() {
     }
 }
 
-#[test]
-fn every_flipped_byte_of_a_real_archive_is_noticed() {
-    let mut archive = MINI.to_vec();
+fn assert_flipped_bytes_are_noticed(mut archive: Vec<u8>) {
     for at in 0..archive.len() {
         archive[at] ^= 1 << (at % 8);
         assert!(is_faulty(&archive), "byte {at}");
@@ -32,19 +33,38 @@ fn every_flipped_byte_of_a_real_archive_is_noticed() {
 }
 
 #[test]
-fn every_truncation_is_noticed() {
-    for archive in [MINI, &ours()] {
-        let ends = event_ends(archive);
-        for length in 0..archive.len() {
-            let found = faults(&archive[..length]);
-            if ends.contains(&(length as u64)) {
-                assert_eq!(found, [], "{length}");
-            } else if length == 1024 {
-                // The head alone: no byte is wrong, but there is no election.
-                assert_eq!(found, [ArchiveFault::NoSetup { offset: 1024 }]);
-            } else {
-                assert!(found.iter().any(|fault| fault.class() == FaultClass::Bytes), "{length}: {found:?}");
-            }
+fn every_flipped_byte_is_noticed() {
+    assert_flipped_bytes_are_noticed(ours());
+}
+
+#[test]
+#[ignore = "tests scale"]
+fn every_flipped_byte_of_a_real_archive_is_noticed() {
+    assert_flipped_bytes_are_noticed(MINI.to_vec());
+}
+
+fn assert_truncations_are_noticed(archive: &[u8]) {
+    let ends = event_ends(archive);
+    for length in 0..archive.len() {
+        let found = faults(&archive[..length]);
+        if ends.contains(&(length as u64)) {
+            assert_eq!(found, [], "{length}");
+        } else if length == 1024 {
+            // The head alone: no byte is wrong, but there is no election.
+            assert_eq!(found, [ArchiveFault::NoSetup { offset: 1024 }]);
+        } else {
+            assert!(found.iter().any(|fault| fault.class() == FaultClass::Bytes), "{length}: {found:?}");
         }
     }
+}
+
+#[test]
+fn every_truncation_is_noticed() {
+    assert_truncations_are_noticed(&ours());
+}
+
+#[test]
+#[ignore = "tests scale"]
+fn every_truncation_of_a_real_archive_is_noticed() {
+    assert_truncations_are_noticed(MINI);
 }

@@ -7,6 +7,7 @@
 use crate::pack;
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
 use yepiao::election::audit::{Check, Report, Stage, Status, Totals, audit};
 
@@ -15,9 +16,7 @@ const BUNDLE: &[u8] = include_bytes!("../vectors/archives.tar.zst");
 /// Name of a tampered archive → the checks that fail on it, in the order of the report.
 const CULPRITS: &str = include_str!("../vectors/archives-culprits.tsv");
 
-fn files() -> BTreeMap<String, Vec<u8>> {
-    pack::files(BUNDLE)
-}
+static FILES: LazyLock<BTreeMap<String, Vec<u8>>> = LazyLock::new(|| pack::files(BUNDLE));
 
 fn run(bytes: &[u8]) -> Report {
     audit(bytes, &mut |_| {})
@@ -40,8 +39,7 @@ fn decided(name: &str) -> Result<(), Check> {
 
 #[test]
 fn tampered_archives_are_refused_and_honest_ones_accepted() {
-    let files = files();
-    let manifest = String::from_utf8(files["manifest.tsv"].clone()).unwrap();
+    let manifest = String::from_utf8(FILES["manifest.tsv"].clone()).unwrap();
     // Which checks refuse each: a fault that only some other check happens to notice would hide that its own no longer works.
     let culprits: BTreeMap<&str, &str> = CULPRITS.lines().filter_map(|line| line.split_once('\t')).collect();
     let mut wrong = Vec::new();
@@ -49,7 +47,7 @@ fn tampered_archives_are_refused_and_honest_ones_accepted() {
     for line in manifest.lines() {
         let mut columns = line.split('\t');
         let (name, verdict) = (columns.next().unwrap(), columns.next().unwrap());
-        let report = run(&files[&format!("tampered/{name}.bel")]);
+        let report = run(&FILES[&format!("tampered/{name}.bel")]);
         let failed: Vec<Check> = report.checks.iter().filter(|ran| ran.status == Status::Failed).map(|ran| ran.check).collect();
         let expected = match verdict {
             "accept" => report.is_valid(),
@@ -72,10 +70,9 @@ fn tampered_archives_are_refused_and_honest_ones_accepted() {
 
 #[test]
 fn valid_archives_have_exactly_their_results() {
-    let files = files();
     let mini = vec![vec![9873, 0], vec![12050, 0, 9873]];
     let stated = |name: &str| {
-        let json: serde_json::Value = serde_json::from_slice(&files[name]).unwrap();
+        let json: serde_json::Value = serde_json::from_slice(&FILES[name]).unwrap();
         let rows = json["result"].as_array().unwrap().iter();
         rows.map(|row| row.as_array().unwrap().iter().map(|n| n.as_u64().unwrap()).collect()).collect()
     };
@@ -84,7 +81,7 @@ fn valid_archives_have_exactly_their_results() {
         ("valid/people.bel", stated("valid/result.count")),
         ("valid/area.bel", stated("valid/result.area")),
     ] {
-        let report = run(&files[name]);
+        let report = run(&FILES[name]);
         let statuses: Vec<_> = report.checks.iter().map(|ran| (ran.check, ran.status, &ran.findings)).collect();
         assert!(report.checks.iter().all(|ran| ran.status == Status::Passed), "{name}: {statuses:#?}");
         assert_eq!(report.stage, Stage::Result);
