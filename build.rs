@@ -154,7 +154,8 @@ fn pages(out: &Path) -> Result<PathBuf, String> {
 
 /// Builds the pages in the folder `work`.
 fn build(package: &Path, work: &Path) -> Result<PathBuf, String> {
-    let (sources, manual) = (package.join("src/web"), package.join(MANUAL));
+    let sources = package.join("src/web");
+    let manual = package.join(MANUAL);
     println!("cargo::rerun-if-changed={MANUAL}");
     let lock = work.join("package-lock.json");
     let before = fs::read(&lock).ok();

@@ -33,7 +33,8 @@ pub struct Parts {
 pub fn parts() -> &'static Parts {
     static PARTS: OnceLock<Parts> = OnceLock::new();
     PARTS.get_or_init(|| {
-        let (mut setup, mut ballots) = (None, Vec::new());
+        let mut setup = None;
+        let mut ballots = Vec::new();
         for entry in Reader::new(MINI) {
             match entry.content {
                 Some(Content { payload: Payload::Setup { election, trustees, .. }, .. }) => {
@@ -198,7 +199,8 @@ pub fn edit(value: &mut Value, donor: &Value, change: &Edit) {
             }
         }
         Edit::Swap(a, b) => {
-            let (a, b) = (at(a), at(b));
+            let a = at(a);
+            let b = at(b);
             if let (Some(first), Some(second)) = (node(value, a).cloned(), node(value, b).cloned()) {
                 // The second first: replacing a node may move those behind it.
                 if let Some(node) = node(value, a.max(b)) {

@@ -141,7 +141,8 @@ fn write(events: &[Event], time: u64) -> Vec<u8> {
 }
 
 fn spoil(changes: &[Change]) -> Vec<u8> {
-    let (mut events, mut time) = (events(), time());
+    let mut events = events();
+    let mut time = time();
     for change in changes.iter().take(4) {
         let count = events.len();
         if count == 0 {

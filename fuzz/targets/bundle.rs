@@ -111,7 +111,8 @@ fn apply(files: &mut BTreeMap<String, Vec<u8>>, change: &Change) -> Option<()> {
             bytes = parts.concat();
         }
         Change::SwapLines(_, first, second) => {
-            let (first, second) = (at(*first), at(*second));
+            let first = at(*first);
+            let second = at(*second);
             (first < parts.len() && second < parts.len()).then(|| parts.swap(first, second))?;
             bytes = parts.concat();
         }

@@ -65,7 +65,8 @@ impl Demo {
             }
         }
         let word = |sought: &str| said.split_whitespace().find(|word| word.contains(sought)).unwrap_or_default().to_owned();
-        let (link, page) = (word("/v/"), word("/verify"));
+        let link = word("/v/");
+        let page = word("/verify");
         let origin = page.strip_suffix("/verify").unwrap_or_else(|| panic!("{said}")).to_owned();
         Self { child, said, origin, link }
     }
@@ -98,10 +99,12 @@ impl Demo {
     /// Slips, notices, forms and the poster: each says that it is a demo's.
     fn prints_nothing_that_looks_real(&self, folder: &Path) {
         let known: Value = serde_json::from_slice(&std::fs::read(folder.join("demo.json")).unwrap()).unwrap();
-        let (community, poll) = (known["community"].as_str().unwrap(), known["poll"].as_str().unwrap());
+        let community = known["community"].as_str().unwrap();
+        let poll = known["poll"].as_str().unwrap();
         let post = |path: &str, body: &Value, token: &str| {
-            let request =
-                minreq::post(format!("{}/{path}", self.origin)).with_timeout(HANG_LIMIT.as_secs()).with_header("Content-Type", "application/json");
+            let request = minreq::post(format!("{}/{path}", self.origin))
+                .with_timeout(HANG_LIMIT.as_secs())
+                .with_header("Content-Type", "application/json");
             request.with_header("Authorization", format!("Bearer {token}")).with_body(body.to_string()).send().unwrap()
         };
         let signs_in = |login: &str| -> String {
@@ -385,7 +388,8 @@ fn an_estate_votes_in_one_command_and_a_newcomer_with_it() {
     assert_eq!(demo.took_part(), before + 1);
 
     // Stopped and started again it is where it was, by its own clock too.
-    let (link, now) = (demo.link.clone(), service["now"].as_str().unwrap().to_owned());
+    let link = demo.link.clone();
+    let now = service["now"].as_str().unwrap().to_owned();
     demo.stopped();
     let again = Demo::started(&folder, &[]);
     assert_eq!((again.link.clone(), again.took_part()), (link, before + 1));
@@ -448,7 +452,9 @@ fn meddles_with_the_voting(demo: &Demo) {
         "property_staff": false, "items": [0], "instructed": false, "until": until });
     let proxy = demo.acts("jianpiao1", Method::Post, "mandates", &proxy);
     let (_, session) = demo.post("api/demo/sessions", &json!({ "login": "jianpiao1" }));
-    let (community, poll, folder) = (demo.tour("community"), demo.tour("poll"), proxy["folder"].as_str().unwrap());
+    let community = demo.tour("community");
+    let poll = demo.tour("poll");
+    let folder = proxy["folder"].as_str().unwrap();
     let scan = minreq::post(format!("{}/api/v1/communities/{community}/polls/{poll}/documents/{folder}", demo.origin))
         .with_header("Authorization", format!("Bearer {}", session["access_token"].as_str().unwrap()))
         .with_header("Content-Type", "application/octet-stream");
@@ -470,7 +476,8 @@ fn meddles_with_the_count(demo: &Demo) {
     let versions = demo.in_community("zuzhang", Method::Get, "roll/versions", &Value::Null);
     let voters = format!("roll/versions/{}/voters?limit=200", versions["items"][0]["id"].as_str().unwrap());
     let valid: Vec<&Value> = items(&printed["items"]).iter().filter(|paper| paper["state"] == "valid").collect();
-    let (mut area, mut cursor) = (0, Some(String::new()));
+    let mut area = 0;
+    let mut cursor = Some(String::new());
     while let Some(from) = cursor {
         let page = demo.in_community("zuzhang", Method::Get, &format!("{voters}{from}"), &Value::Null);
         let on_paper = items(&page["items"]).iter().filter(|voter| valid.iter().any(|paper| paper["number"] == voter["number"]));
@@ -478,7 +485,8 @@ fn meddles_with_the_count(demo: &Demo) {
         cursor = page["next"].as_str().map(|next| format!("&cursor={next}"));
     }
     // Possible, but not what is on the papers: all blank.
-    let (none, all) = (json!({ "people": 0, "area": 0 }), json!({ "people": valid.len(), "area": area }));
+    let none = json!({ "people": 0, "area": 0 });
+    let all = json!({ "people": valid.len(), "area": area });
     let questions =
         [9, 3, 3, 3].map(|answers| json!({ "options": vec![&none; answers], "valid": none, "blank": all, "invalid": none }));
     let held = &demo.looks("jianpiao1", "papers")["balance"];

@@ -105,7 +105,8 @@ fn each_tampering_is_refused_by_its_name() {
 #[test]
 fn honest_files_pass_and_each_kept_note_gets_its_outcome() {
     for case in list_cases().iter().filter(|case| case["fault"].is_null()) {
-        let (name, folder) = (&case["name"], Folder::new(&decode_zip(case)));
+        let name = &case["name"];
+        let folder = Folder::new(&decode_zip(case));
         let answer = folder.verify_as_json(&[]);
         assert_eq!((&answer["fault"], &answer["evidence"]["fingerprint"]), (&Value::Null, &VECTORS["fingerprint"]), "{name}");
         let mut verdicts = vec![answer["verdict"].clone()];

@@ -257,7 +257,8 @@ fn keys_are_private_never_overwritten_and_never_half_made() {
     let made = office.keygen().done();
     assert!(made.contains("The key is made, and was read back."));
     assert_eq!(fs::metadata(office.at("officer.key")).unwrap().mode() & 0o777, 0o600);
-    let (key, public) = (office.read("officer.key"), office.text("officer.json"));
+    let key = office.read("officer.key");
+    let public = office.text("officer.json");
     assert!(public.starts_with("[\"Single\",{\"pok\":") && public.contains("网格员"));
 
     office.keygen().refused(2, "officer.key: is already there");

@@ -72,7 +72,8 @@ impl Ran {
 
 /// Where events end in an archive: after the padded body of every member `….event.json`.
 fn events(archive: &[u8]) -> Vec<usize> {
-    let (mut at, mut ends) = (0, Vec::new());
+    let mut at = 0;
+    let mut ends = Vec::new();
     while at < archive.len() {
         let name = archive[at..at + 100].split(|byte| *byte == 0).next().unwrap();
         let size = usize::from_str_radix(std::str::from_utf8(&archive[at + 124..at + 135]).unwrap(), 8).unwrap();

@@ -28,7 +28,8 @@ fn package_bytes(case: &Value) -> &[u8] {
 
 fn decide(case: &Value) -> Choice {
     let [total, valid, blank, invalid] = ["total", "valid", "blank", "invalid"].map(|field| read(&case["turnout"][field]));
-    let (turnout, answers) = (Turnout { total, valid, blank, invalid }, read::<Vec<Weight>>(&case["answers"]));
+    let turnout = Turnout { total, valid, blank, invalid };
+    let answers = read::<Vec<Weight>>(&case["answers"]);
     Choice::decide(read(&case["majority"]), read(&case["ranking"]), turnout, &answers, read(&case["blank"])).unwrap()
 }
 
@@ -70,7 +71,9 @@ fn only_a_draft_may_lack_offers() {
 #[test]
 fn choices_are_decided_and_worded_like_this() {
     for case in cases(CHOICES, "choices") {
-        let (choice, expected, name) = (decide(&case), &case["expected"], &case["name"]);
+        let choice = decide(&case);
+        let expected = &case["expected"];
+        let name = &case["name"];
         assert_eq!(json!(choice.readings), expected["readings"], "{name}");
         let names: Vec<String> = read(&case["names"]);
         let answers: Vec<_> = names.iter().map(String::as_str).zip(read::<Vec<Weight>>(&case["answers"])).collect();

@@ -46,7 +46,8 @@ fn tampered_archives_are_refused_and_honest_ones_accepted() {
     let mut judged = 0;
     for line in manifest.lines() {
         let mut columns = line.split('\t');
-        let (name, verdict) = (columns.next().unwrap(), columns.next().unwrap());
+        let name = columns.next().unwrap();
+        let verdict = columns.next().unwrap();
         let report = run(&FILES[&format!("tampered/{name}.bel")]);
         let failed: Vec<Check> = report.checks.iter().filter(|ran| ran.status == Status::Failed).map(|ran| ran.check).collect();
         let expected = match verdict {

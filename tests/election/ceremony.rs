@@ -157,7 +157,8 @@ fn any_threshold_of_members_decrypts_and_fewer_do_not() {
 #[test]
 fn shares_are_opened_by_their_members_only_and_for_their_joint_key_only() {
     let [one, two] = ["one", "two"].map(|name| Honest::hold(3, 2, name));
-    let (joint, shares) = (&one.assembled.joint, &one.assembled.shares);
+    let joint = &one.assembled.joint;
+    let shares = &one.assembled.shares;
     for (i, member) in one.members.iter().enumerate() {
         for (j, share) in shares.iter().enumerate() {
             assert_eq!(member.open(share.as_bytes(), joint).is_ok(), i == j);
@@ -234,7 +235,8 @@ fn lies_that_are_properly_signed_are_found() {
     let own = bytes(&honest.polynomials);
     let again = liar.deal(&mut rng("second polynomial")).unwrap();
     let value = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap();
-    let (first, second) = (value(&honest.polynomials[1]), value(&again));
+    let first = value(&honest.polynomials[1]);
+    let second = value(&again);
     let mixed = |fields: &[&str]| {
         let pick = |field: &str| if fields.contains(&field) { &second[field] } else { &first[field] };
         let fields = ["polynomial", "secrets", "coefexps", "signature"].map(|field| format!("\"{field}\":{}", pick(field)));

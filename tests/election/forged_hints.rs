@@ -59,7 +59,8 @@ impl Forger {
             let claimed = Ciphertext { alpha: choice.alpha, beta };
             commitments(election.public_key(), &claimed, &ballot.answers[0].individual_proofs[0][branch])
         };
-        let ([a_0, b_0], [a_1, b_1]) = (commit(0), commit(1));
+        let [a_0, b_0] = commit(0);
+        let [a_1, b_1] = commit(1);
         Self { r, commitments: [a_0, b_0, a_1, b_1], ballot, election }
     }
 
@@ -68,7 +69,8 @@ impl Forger {
     fn forge(&self, claimed: &[Point; 4], response: impl Fn(Scalar) -> Scalar) -> (Vec<u8>, String) {
         let mut ballot = self.ballot.clone();
         let answer = &mut ballot.answers[0];
-        let (alpha, beta) = (answer.choices[0].alpha, answer.choices[0].beta);
+        let alpha = answer.choices[0].alpha;
+        let beta = answer.choices[0].beta;
         let prefix = format!("prove|{}|{}|{alpha},{beta}|", self.election.phi(), ballot.credential);
         let hash = Transcript::new(prefix.as_bytes()).points(&Encoding::of_all(claimed)).challenge();
         let challenge = hash - answer.individual_proofs[0][1].challenge;
@@ -146,7 +148,8 @@ fn one_made_up_commitment_is_refused() {
     let claimed = [a_0, forger.election.public_key().point().times(&w), a_1, b_1];
     let forged = forger.forge(&claimed, |challenge| w - challenge * forger.r);
     let ballot = Ballot::parse(&forged.0).unwrap();
-    let (alpha, proof) = (ballot.answers[0].choices[0].alpha.decode().unwrap(), ballot.answers[0].individual_proofs[0][0]);
+    let alpha = ballot.answers[0].choices[0].alpha.decode().unwrap();
+    let proof = ballot.answers[0].individual_proofs[0][0];
     assert_eq!(alpha.times_plus_generator_times(&proof.challenge, &proof.response), a_0);
     is_refused(&forger.election, &[&forged]);
     is_refused(&forger.election, &[&forged, &forged, &forged]);
@@ -158,7 +161,9 @@ fn one_made_up_commitment_is_refused() {
 fn errors_that_cancel_are_refused() {
     let forger = Forger::new();
     let [_, _, a_1, b_1] = forger.commitments;
-    let (a, b, y) = (Scalar::from(77), Scalar::from(88), Scalar::from(KEY));
+    let a = Scalar::from(77);
+    let b = Scalar::from(88);
+    let y = Scalar::from(KEY);
     let claimed = [Point::generator_times(&a), Point::generator_times(&b), a_1, b_1];
     let one_plus_y = Scalar::ONE + y;
     // Logarithm of alpha + beta: the choice encrypts 1.

@@ -435,7 +435,8 @@ fn hints_are_the_eighths_of_the_points_in_the_order_written_down() {
     let vectors = hint_vectors();
     let election = Election::parse(vectors.election.as_bytes()).unwrap();
     let ballot = Ballot::parse(vectors.ballot.as_bytes()).unwrap();
-    let (answer, asked) = (&ballot.answers[0], &election.parameters().questions[0]);
+    let answer = &ballot.answers[0];
+    let asked = &election.parameters().questions[0];
     let mut expected: Vec<String> = answer.choices.iter().flat_map(|c| [c.alpha.to_string(), c.beta.to_string()]).collect();
     // A and B of each branch.
     let kinds = [("individual", answer.choices.len(), 2), ("overall", 1, answer.overall_proof.len()), ("blank", 1, 2)];

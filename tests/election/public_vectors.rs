@@ -76,7 +76,8 @@ fn every_verdict_on_consistency() {
     let cases = read::<BTreeMap<String, Consistency>>("rfc6962-consistency.json");
     assert_eq!(cases.len(), 98);
     for (name, case) in cases {
-        let (old, new) = ((case.size1, digest("root", &case.root1)), (case.size2, digest("root", &case.root2)));
+        let old = (case.size1, digest("root", &case.root1));
+        let new = (case.size2, digest("root", &case.root2));
         let verdict = verify_consistency(old, new, &digests(case.proof.as_ref()));
         assert_eq!(verdict.is_err(), case.want_err, "{name}: {verdict:?}");
     }
@@ -97,7 +98,8 @@ struct EdgeCase {
 fn edge_cases_of_ed25519_have_the_verdict_we_decided() {
     let cases = read::<Vec<EdgeCase>>("cctv-ed25519.json");
     assert_eq!(cases.len(), 914);
-    let (mut keys, mut valid) = (0, 0);
+    let mut keys = 0;
+    let mut valid = 0;
     for case in cases {
         let flags = case.flags.unwrap_or_default();
         let has = |flag: &str| flags.iter().any(|f| f == flag);
@@ -229,7 +231,8 @@ fn common(a: &str, b: &str) -> (usize, usize) {
 /// Does to `ours` what was done to `good` to make `bad` of it, at the same distance from the nearer end.
 fn same_edit(good: &str, bad: &str, ours: &str) -> String {
     let (start, end) = common(good, bad);
-    let (removed, put) = (good.len() - start - end, &bad[start..bad.len() - end]);
+    let removed = good.len() - start - end;
+    let put = &bad[start..bad.len() - end];
     let at = if start <= end { start.min(ours.len()) } else { ours.len().saturating_sub(end + removed) };
     format!("{}{put}{}", &ours[..at], &ours[(at + removed).min(ours.len())..])
 }
@@ -255,7 +258,9 @@ impl Ours {
     /// something done to it, is one by the right key: the fault is elsewhere.
     fn with_the_fault(&self, good: &str, bad: &str) -> String {
         let parts = |text: &'_ str| text.split('.').map(str::to_owned).collect::<Vec<_>>();
-        let (ours, of_good, of_bad) = (parts(&self.text), parts(good), parts(bad));
+        let ours = parts(&self.text);
+        let of_good = parts(good);
+        let of_bad = parts(bad);
         let [header, payload, signature] = &of_bad[..] else {
             // Parts left out, added or written another way.
             return of_good.iter().zip(&ours).fold(bad.to_owned(), |text, (part, own)| text.replace(part, own));
@@ -290,7 +295,8 @@ fn the_same_faults_in_our_documents_have_the_same_verdict() {
     let file = read::<JwsFile>("wycheproof-json_web_signature.json");
     let ours = Ours::new();
     let deviates = |case: &JwsCase| DEVIATIONS.iter().any(|(id, _)| *id == case.tc_id);
-    let (mut accepted, mut refused) = (0, 0);
+    let mut accepted = 0;
+    let mut refused = 0;
     for group in file.test_groups.iter().filter(|group| ["hs256", "es256", "base64"].contains(&group.comment.as_str())) {
         let good: Vec<&str> =
             group.tests.iter().filter(|case| case.result == "valid" && !deviates(case)).map(|case| case.jws.as_str()).collect();

@@ -86,7 +86,8 @@ impl Estate {
     }
 
     fn pair(&self) -> Pair<Vec<u8>> {
-        let (people, area) = (self.list(|_| 1), self.list(|i| AREAS[i]));
+        let people = self.list(|_| 1);
+        let area = self.list(|i| AREAS[i]);
         let files = PairFiles { election: &self.json, trustees: &self.trustees, people: &people, area: &area };
         Pair::create(Vec::new(), Vec::new(), Timestamp::new(1_795_375_819).unwrap(), &files).unwrap()
     }
@@ -111,7 +112,8 @@ fn tally_event(archive: &[u8]) -> Digest {
 #[test]
 fn a_trustee_and_the_last_voter_forge_version_1_but_not_the_strong_proof() {
     let estate = Estate::new();
-    let (phi, x) = (estate.election.phi(), estate.trustee.secret());
+    let phi = estate.election.phi();
+    let x = estate.trustee.secret();
     let mut rng = rng("attack");
 
     // Four honest voters: 3 × 同意, 1 × 反对.
@@ -144,7 +146,8 @@ fn a_trustee_and_the_last_voter_forge_version_1_but_not_the_strong_proof() {
         assert!(decryption::verify(phi, &estate.key(), alpha, factor, proof));
     }
     let forged = PartialDecryption { decryption_factors: vec![Encoding::of_all(&factors)], decryption_proofs: vec![proofs] };
-    let (honest, of_area) = (make_share(phi, x, &people, &mut rng), make_share(phi, x, &area, &mut rng));
+    let honest = make_share(phi, x, &people, &mut rng);
+    let of_area = make_share(phi, x, &area, &mut rng);
     pair.share(1, &forged, &of_area).unwrap();
     let result = pair.result().map(|results| results.map(|result| json::to_canonical(&result).unwrap()));
     let area_truth = [AREAS[0] + AREAS[1] + AREAS[2], AREAS[3] + AREAS[4], 0];
@@ -157,7 +160,8 @@ fn a_trustee_and_the_last_voter_forge_version_1_but_not_the_strong_proof() {
     assert_eq!(report.totals, Some(Totals::Published(vec![vec![0, 5, 0]])));
 
     // The strong proof of the truth holds; for the forged factors it is neither made nor accepted.
-    let (people_event, area_event) = (tally_event(&people_archive), tally_event(&area_archive));
+    let people_event = tally_event(&people_archive);
+    let area_event = tally_event(&area_archive);
     let decryption = |share| Decryption {
         phi,
         owner: 1,
@@ -181,13 +185,15 @@ fn a_trustee_and_the_last_voter_forge_version_1_but_not_the_strong_proof() {
 #[test]
 fn a_strong_proof_is_refused_for_anything_else() {
     let estate = Estate::new();
-    let (phi, x) = (estate.election.phi(), estate.trustee.secret());
+    let phi = estate.election.phi();
+    let x = estate.trustee.secret();
     let mut rng = rng("strong");
     let mut pair = estate.pair();
     let ballot = estate.ballot(0, 0);
     pair.ballot(&ballot, check(&estate.election, &ballot).unwrap()).unwrap();
     let [people, area] = pair.close().unwrap().map(<[_]>::to_vec);
-    let (of_people, of_area) = (make_share(phi, x, &people, &mut rng), make_share(phi, x, &area, &mut rng));
+    let of_people = make_share(phi, x, &people, &mut rng);
+    let of_area = make_share(phi, x, &area, &mut rng);
     let [people_archive, area_archive] = pair.into_inner();
     let decryption = Decryption {
         phi,

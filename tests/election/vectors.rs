@@ -223,9 +223,12 @@ checks! {
         let sum = |question: usize, skip: usize| points[question].iter().skip(skip).copied().sum::<Ciphertext>();
         let pair = |c: &Ciphertext| joined(&[c.alpha, c.beta]);
         let scope = format!("{}|{}", v.text("phi"), v.text("cred_public"));
-        let (first, second) = (&ballot.answers[0], &ballot.answers[1]);
-        let (choice, chosen) = (&points[0][0], sum(0, 0));
-        let (blank, others) = (&points[1][0], sum(1, 1));
+        let first = &ballot.answers[0];
+        let second = &ballot.answers[1];
+        let choice = &points[0][0];
+        let chosen = sum(0, 0);
+        let blank = &points[1][0];
+        let others = sum(1, 1);
         for (name, prefix, branches, proofs) in [
             ("indiv", format!("prove|{scope}|{}|", pair(choice)), [(choice, 0), (choice, 1)], &first.individual_proofs[0]),
             (
@@ -291,7 +294,8 @@ checks! {
         let key: &Point = trustees.owner(usize::try_from(*owner).unwrap()).unwrap().key.as_ref().unwrap();
         let share: PartialDecryption = from_canonical(share).unwrap();
         let tally: EncryptedTally = from_canonical(&mini.tally).unwrap();
-        let (alpha, factor) = (tally[0][0].decode().unwrap().alpha, share.decryption_factors[0][0].decode().unwrap());
+        let alpha = tally[0][0].decode().unwrap().alpha;
+        let factor = share.decryption_factors[0][0].decode().unwrap();
         let proof = share.decryption_proofs[0][0];
         let a = key.times_plus_generator_times(&proof.challenge, &proof.response);
         let b = Point::weighted_sum(&[proof.response, proof.challenge], &[alpha, factor]);
@@ -306,8 +310,10 @@ checks! {
     fn a_seed_gives_the_keys_of_a_certificate(v) {
         let seed = v.text("dkg_seed");
         assert_eq!(format!("sk|{seed}"), v.text("dkg_sk_preimage"));
-        let (sk, dk) = (hash_to_scalar(v.text("dkg_sk_preimage")), hash_to_scalar(&format!("dk|{seed}")));
-        let (vk, ek) = (Point::generator_times(&sk), Point::generator_times(&dk));
+        let sk = hash_to_scalar(v.text("dkg_sk_preimage"));
+        let dk = hash_to_scalar(&format!("dk|{seed}"));
+        let vk = Point::generator_times(&sk);
+        let ek = Point::generator_times(&dk);
         assert_eq!(vk.encode().to_string(), v.text("dkg_vk"));
         assert_eq!(ek.encode().to_string(), v.text("dkg_ek"));
         let cert: SignedMessage = from_canonical(v.text("dkg_cert").as_bytes()).unwrap();
@@ -340,7 +346,8 @@ checks! {
     fn a_decryption_key_fits_its_polynomials(v) {
         let dk = hash_to_scalar(&format!("dk|{}", v.text("dkg_seed")));
         let encrypted: Value = serde_json::from_str(v.part("dkey")).unwrap();
-        let (alpha, beta) = (point(encrypted["alpha"].as_str().unwrap()), point(encrypted["beta"].as_str().unwrap()));
+        let alpha = point(encrypted["alpha"].as_str().unwrap());
+        let beta = point(encrypted["beta"].as_str().unwrap());
         let key = format!("key|{}", (beta - alpha.times(&dk)).encode());
         assert_eq!(Digest::of(key.as_bytes()).to_string(), v.text("dkey_aes256_key"));
         assert_eq!(Digest::of(format!("iv|{}", alpha.encode()).as_bytes()).to_string(), v.text("dkey_gcm_iv32"));
@@ -401,7 +408,8 @@ checks! {
     }
 
     fn the_tally_and_the_result_follow_from_the_ballots(v) {
-        let (election, mini) = (v.election(), Mini::read());
+        let election = v.election();
+        let mini = Mini::read();
         let sized: SizedEncryptedTally = from_canonical(v.text("sized").as_bytes()).unwrap();
         assert_eq!(to_canonical(&sized).unwrap(), v.text("sized").as_bytes());
         assert_eq!(Some(&sized), mini.sized.as_ref());

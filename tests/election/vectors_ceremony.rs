@@ -165,7 +165,8 @@ impl Stock {
             Item::Pedersen(joint) => Some(joint),
             Item::Single(_) => None,
         });
-        let (sk, dk) = (hash_to_scalar(&format!("sk|{seed}")), hash_to_scalar(&format!("dk|{seed}")));
+        let sk = hash_to_scalar(&format!("sk|{seed}"));
+        let dk = hash_to_scalar(&format!("dk|{seed}"));
         Self { sk, dk, member, joint: joint.unwrap(), values }
     }
 
@@ -244,7 +245,8 @@ fn the_tools_share_opens() {
     let encrypted: Encrypted = from_canonical(sealed.as_bytes()).unwrap();
     assert_eq!(encrypted.open(&v.dk).unwrap().as_slice(), v.text("dkey_plaintext").as_bytes());
     let parts: Value = serde_json::from_str(sealed).unwrap();
-    let (alpha, beta) = (point(parts["alpha"].as_str().unwrap()), point(parts["beta"].as_str().unwrap()));
+    let alpha = point(parts["alpha"].as_str().unwrap());
+    let beta = point(parts["beta"].as_str().unwrap());
     let key = Digest::of(format!("key|{}", (beta - alpha.times(&v.dk)).encode()).as_bytes());
     assert_eq!(key.to_string(), v.text("dkey_aes256_key"));
     assert_eq!(Digest::of(format!("iv|{}", alpha.encode()).as_bytes()).to_string(), v.text("dkey_gcm_iv32"));
@@ -329,7 +331,8 @@ fn ceremony(file: Option<&Value>) -> Value {
 
     let member = |i: usize| {
         let seed = seeds[i].expose();
-        let (sk, dk) = (hash_to_scalar(&format!("sk|{seed}")), hash_to_scalar(&format!("dk|{seed}")));
+        let sk = hash_to_scalar(&format!("sk|{seed}"));
+        let dk = hash_to_scalar(&format!("dk|{seed}"));
         let share = members[i].open(assembled.shares[i].as_bytes(), &assembled.joint).unwrap();
         json!({
             "seed": seed, "sk": sk, "dk": dk,
@@ -340,8 +343,10 @@ fn ceremony(file: Option<&Value>) -> Value {
             "dkey": assembled.shares[i], "share": *share.secret,
         })
     };
-    let (r, k) = (Zeroizing::new(hash_to_scalar("r")), Zeroizing::new(hash_to_scalar("k")));
-    let (dk, plaintext) = (hash_to_scalar("dk"), "业票 \u{7f}\n");
+    let r = Zeroizing::new(hash_to_scalar("r"));
+    let k = Zeroizing::new(hash_to_scalar("k"));
+    let dk = hash_to_scalar("dk");
+    let plaintext = "业票 \u{7f}\n";
     let shared = Point::generator_times(&k).encode();
     let encrypted = Encrypted::new(&Point::generator_times(&dk), plaintext.as_bytes(), &r, &k).unwrap();
     assert_eq!(encrypted.open(&dk).unwrap().as_slice(), plaintext.as_bytes());
@@ -382,7 +387,9 @@ fn our_strong_proof() {
     let x = hash_to_scalar("x");
     let key = Point::generator_times(&x);
     let phi = "f7xH7ezR5O2edi7Q9kiGM7D30DAKDRqKlwDbKVUqVb8";
-    let (people_event, area_event, owner) = (Digest::of(b"people"), Digest::of(b"area"), 2);
+    let people_event = Digest::of(b"people");
+    let area_event = Digest::of(b"area");
+    let owner = 2;
     let w = hash_to_scalar("w");
     let tally = |name: &str| -> Vec<Vec<Ciphertext>> {
         let ciphertext = |text: String| {
@@ -391,14 +398,16 @@ fn our_strong_proof() {
         };
         [3, 2].map(|width| (0..width).map(|i| ciphertext(format!("{name}{width}{i}"))).collect()).into()
     };
-    let (mut people, area) = (tally("people"), tally("area"));
+    let mut people = tally("people");
+    let area = tally("area");
     // Nobody voted: alpha and factor are the identity.
     people[1][1].alpha = Point::identity();
     let share = |tally: &[Vec<Ciphertext>]| PartialDecryption {
         decryption_factors: tally.iter().map(|row| row.iter().map(|c| c.alpha.times(&x).encode()).collect()).collect(),
         decryption_proofs: Vec::new(),
     };
-    let (of_people, of_area) = (share(&people), share(&area));
+    let of_people = share(&people);
+    let of_area = share(&area);
     let decryption = Decryption {
         phi,
         owner,
@@ -418,8 +427,10 @@ fn our_strong_proof() {
     let e = Digest::of(t.as_bytes()).to_string();
     let weights: Vec<Scalar> = (1..=n).map(|i| hash_to_scalar(&format!("yepiao/decrypt-weight/v1|{e}|{i}"))).collect();
     let sum = |points: &[Point]| weights.iter().zip(points).map(|(rho, p)| p.times(rho)).sum::<Point>();
-    let (alpha, factor) = (sum(&alphas), sum(&factors));
-    let (a, b) = (Point::generator_times(&w).encode(), alpha.times(&w).encode());
+    let alpha = sum(&alphas);
+    let factor = sum(&factors);
+    let a = Point::generator_times(&w).encode();
+    let b = alpha.times(&w).encode();
     let c = hash_to_scalar(&format!("yepiao/decrypt-proof/v1|{e}|{a},{b}"));
     let response = w - x * c;
     assert_eq!(proof, StrongProof { owner, proof: Proof { challenge: c, response } });

@@ -98,7 +98,8 @@ pub(crate) struct Prepared {
 
 impl Prepared {
     pub(crate) fn new(phi: &str, key: &Point, alpha_so_far: &Point, rng: &mut Rng) -> Self {
-        let (a, b) = (Scalar::random(rng), Scalar::random(rng));
+        let a = Scalar::random(rng);
+        let b = Scalar::random(rng);
         let commitments = [Point::generator_times(&a), alpha_so_far.times(&a) + Point::generator_times(&b)];
         let prefix = format!("decrypt|{phi}|{}|", key.encode());
         let challenge = Transcript::new(prefix.as_bytes()).points(&commitments.map(|p| p.encode())).challenge();
@@ -112,7 +113,8 @@ impl Prepared {
 
     /// Factor and proof for whatever alpha has become.
     pub(crate) fn forge(&self, x: &Scalar, alpha: &Point) -> (Point, Proof) {
-        let (c, t) = (self.challenge, self.a - *x * self.challenge);
+        let c = self.challenge;
+        let t = self.a - *x * self.challenge;
         let factor = (self.commitments[1] - alpha.times(&t)).times(&c.invert().unwrap());
         (factor, Proof { challenge: c, response: t })
     }

@@ -13,7 +13,8 @@ const MAIN: &str = r#"fn main() { print!("{}", include_str!(concat!(env!("OUT_DI
 /// Returns a folder with the package in `before`, and an npm that builds nothing but fails without the manual.
 fn make_package() -> TempDir {
     let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
-    let (package, npm) = (folder.path().join("before"), folder.path().join("npm"));
+    let package = folder.path().join("before");
+    let npm = folder.path().join("npm");
     fs::create_dir_all(package.join("src")).unwrap();
     for (name, text) in [("Cargo.toml", MANIFEST), ("build.rs", include_str!("../../build.rs")), ("src/main.rs", MAIN)] {
         fs::write(package.join(name), text).unwrap();

@@ -44,7 +44,8 @@ fn run_git(folder: &Path, arguments: &[&str]) {
 #[ignore = "needs git"]
 fn git_for_windows_changes_no_line_end() {
     let folder = tempfile::tempdir().unwrap();
-    let (folder, migration) = (folder.path(), "SELECT 1;\n");
+    let folder = folder.path();
+    let migration = "SELECT 1;\n";
     fs::write(folder.join(".gitattributes"), include_str!("../../.gitattributes")).unwrap();
     fs::write(folder.join("0001.sql"), migration).unwrap();
     run_git(folder, &["init"]);

@@ -59,7 +59,9 @@ fn used<'w>(path: &str, line: &str, words: &'w [String]) -> Vec<&'w str> {
 
 #[test]
 fn retired_words_do_not_come_back() {
-    let (words, mut paths, mut found) = (retired(), Vec::new(), Vec::new());
+    let words = retired();
+    let mut paths = Vec::new();
+    let mut found = Vec::new();
     for path in SEARCHED {
         files(Path::new(path), &mut paths);
     }

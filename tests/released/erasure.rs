@@ -83,7 +83,9 @@ pub(crate) fn years_later_only_the_result_is_left(stored: &Stored, service: &Ser
     let read_lasting = || lasting.map(|rest| service.get(&public(rest)));
     let read_roll =
         || ["content FROM roll_units", "phones FROM roll_contacts"].map(|query| column(&format!("{query} ORDER BY id")));
-    let (before, roll, record) = (read_lasting(), read_roll(), service.get(&public("record")));
+    let before = read_lasting();
+    let roll = read_roll();
+    let record = service.get(&public("record"));
     let seen = read_public(service, &poll.id);
     assert!(seen.contains(&resume) && seen.contains(&credential));
 
@@ -108,7 +110,8 @@ pub(crate) fn years_later_only_the_result_is_left(stored: &Stored, service: &Ser
     waits("the erasure", || find_notice().is_none().then_some(()));
 
     personal.push(resume);
-    let (database, seen) = (read_database(stored), read_public(service, &poll.id));
+    let database = read_database(stored);
+    let seen = read_public(service, &poll.id);
     for text in &personal {
         assert!(!database.contains(text) && !seen.contains(text), "{text}");
     }

@@ -86,7 +86,8 @@ impl<'s> Estate<'s> {
 
     /// What `yepiao verify` finds in an evidence file, which has to include the receipt at `pointer` in an owner's `reply`.
     fn verify_list(&self, file: &[u8], reply: &[u8], pointer: &str) -> Value {
-        let (folder, reply) = (self.stored.folder(), serde_json::from_slice::<Value>(reply).unwrap());
+        let folder = self.stored.folder();
+        let reply = serde_json::from_slice::<Value>(reply).unwrap();
         std::fs::write(folder.join("evidence.zip"), file).unwrap();
         std::fs::write(folder.join("line.txt"), reply.pointer(pointer).unwrap()["note"].as_str().unwrap()).unwrap();
         let report = yepiao(folder, &["verify", "evidence.zip", "--receipt", "line.txt", "--json"]);
@@ -242,7 +243,8 @@ impl<'s> Estate<'s> {
 
     /// The stored entries are in the signed log, which says that it proves them only from the upgrade on.
     fn verify_stored_entry(&self) {
-        let (folder, entry) = (self.stored.folder(), format!("board/{}", self.id("accounts")));
+        let folder = self.stored.folder();
+        let entry = format!("board/{}", self.id("accounts"));
         std::fs::write(folder.join("entry.zip"), self.service.get(&self.public(&format!("{entry}/evidence")))).unwrap();
         let report: Value = serde_json::from_str(&yepiao(folder, &["verify", "entry.zip", "--json"])).unwrap();
         let board = &report["evidence"]["board"];

@@ -84,13 +84,15 @@ fn compare_operations(at: &str, old: &Value, new: &Value, found: &mut Vec<String
             found.push(format!("{at}, parameter {}: did not have to be given", parameter["name"]));
         }
     }
-    let (before, now) = (&old["requestBody"], &new["requestBody"]);
+    let before = &old["requestBody"];
+    let now = &new["requestBody"];
     if now["required"] == true && before["required"] != true {
         found.push(format!("{at}: did not need a body"));
     }
     compare_contents(&format!("{at}, body"), before, now, SENT, found);
     for (status, before) in entries(&old["responses"]) {
-        let (at, now) = (format!("{at}, answer {status}"), &new["responses"][status]);
+        let at = format!("{at}, answer {status}");
+        let now = &new["responses"][status];
         if now.is_null() {
             found.push(format!("{at}: removed"));
         }
@@ -124,14 +126,16 @@ fn compare_schemas(at: &str, old: &Value, new: &Value, way: Way, found: &mut Vec
             report(format!("{same} was {}, is {}", old[same], new[same]));
         }
     }
-    let (types, now) = (names(&old["type"]), names(&new["type"]));
+    let types = names(&old["type"]);
+    let now = names(&new["type"]);
     if (way.sent && !types.is_subset(&now)) || (way.received && !now.is_subset(&types)) {
         report(format!("was {types:?}, is {now:?}"));
     }
     for value in list(&old["enum"]).iter().filter(|value| !list(&new["enum"]).contains(value) && !new["enum"].is_null()) {
         report(format!("{value} is gone"));
     }
-    let (required, now) = (names(&old["required"]), names(&new["required"]));
+    let required = names(&old["required"]);
+    let now = names(&new["required"]);
     for field in now.difference(&required).filter(|_| way.sent) {
         report(format!("{field} did not have to be sent"));
     }
@@ -146,7 +150,8 @@ fn compare_schemas(at: &str, old: &Value, new: &Value, way: Way, found: &mut Vec
         ("minimum", false),
         ("minItems", false),
     ] {
-        let (before, now) = (old[limit].as_f64(), new[limit].as_f64());
+        let before = old[limit].as_f64();
+        let now = new[limit].as_f64();
         let tighter = now.is_some_and(|now| before.is_none_or(|before| if is_upper { now < before } else { now > before }));
         if way.sent && tighter {
             report(format!("{limit} was {}, is {}", old[limit], new[limit]));

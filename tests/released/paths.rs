@@ -199,7 +199,8 @@ fn changed(pointer: &str, to: Value) -> Vec<String> {
     });
     let mut new = old.clone();
     let (parent, key) = pointer.rsplit_once('/').unwrap();
-    let (parent, key) = (new.pointer_mut(parent).unwrap(), key.replace("~1", "/"));
+    let parent = new.pointer_mut(parent).unwrap();
+    let key = key.replace("~1", "/");
     match (parent, to) {
         (Value::Object(parent), Value::Null) => drop(parent.remove(&key).unwrap()),
         (Value::Object(parent), to) => drop(parent.insert(key, to)),
@@ -211,7 +212,9 @@ fn changed(pointer: &str, to: Value) -> Vec<String> {
 
 #[test]
 fn additions_to_the_interface_pass_and_breaks_are_named() {
-    let (new, made, post) = ("/components/schemas/New", "/components/schemas/Made", "/paths/~1x/post");
+    let new = "/components/schemas/New";
+    let made = "/components/schemas/Made";
+    let post = "/paths/~1x/post";
     let text = json!({ "type": "string" });
     for (pointer, to) in [
         (format!("{new}/properties/more"), text.clone()),

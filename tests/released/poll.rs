@@ -117,7 +117,8 @@ impl<'s> Poll<'s> {
         fs::set_permissions(self.folder.join("passphrase"), std::os::unix::fs::PermissionsExt::from_mode(0o600)).unwrap();
         let made = self.chair.post(&self.path("trustees"), &json!({ "singles": names }));
         for (name, link) in names.iter().zip(made["links"].as_array().unwrap()) {
-            let (key, public) = (format!("{name}.key"), format!("{name}.json"));
+            let key = format!("{name}.key");
+            let public = format!("{name}.json");
             let more = ["--name", name, "--passphrase-file", "passphrase", "--work-factor", "4"];
             yepiao(self.folder, &[&["trustee", "keygen", "--key", &key, "--out", &public], more.as_slice()].concat());
             let message = fs::read_to_string(self.folder.join(public)).unwrap();
@@ -202,7 +203,8 @@ impl<'s> Poll<'s> {
         let [first, second] = &self.tellers;
         let balance = first.get(&self.path("papers"))["balance"].clone();
         let pile = json!({ "unused": balance["unused"], "valid": people, "void": 0, "duplicate": balance["duplicate"] });
-        let (all, none) = (json!({ "people": people, "area": area }), json!({ "people": 0, "area": 0 }));
+        let all = json!({ "people": people, "area": area });
+        let none = json!({ "people": 0, "area": 0 });
         let counted = |question: &Value| {
             let answers = 0..question["answers"].as_array().unwrap().len();
             let options: Vec<&Value> = answers.map(|answer| if answer == 0 { &all } else { &none }).collect();

@@ -86,9 +86,9 @@ fn shapes<'d>(document: &'d Value, schema: &'d Value) -> Vec<Shape<'d>> {
     }
 
     let parts = list(&schema["allOf"]).iter().map(|part| shapes(document, part));
-    let merged = parts.filter(|part| !part.is_empty()).reduce(|left, right| {
-        left.iter().flat_map(|one| right.iter().map(|other| one.merge(other))).collect()
-    });
+    let merged = parts
+        .filter(|part| !part.is_empty())
+        .reduce(|left, right| left.iter().flat_map(|one| right.iter().map(|other| one.merge(other))).collect());
     merged.unwrap_or_else(|| inner_schemas(schema).flat_map(|inner| shapes(document, inner)).collect())
 }
 

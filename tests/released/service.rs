@@ -28,7 +28,8 @@ pub(crate) fn program(folder: &Path, arguments: &[&str]) -> Command {
 pub(crate) fn yepiao(folder: &Path, arguments: &[&str]) -> String {
     let out = program(folder, arguments).output().unwrap();
     let text = |bytes| String::from_utf8(bytes).unwrap();
-    let (said, complained) = (text(out.stdout), text(out.stderr));
+    let said = text(out.stdout);
+    let complained = text(out.stderr);
     assert!(out.status.success(), "yepiao {}: {said}{complained}", arguments.join(" "));
     said
 }

@@ -134,7 +134,8 @@ fn the_deceased_in_other_words() {
 #[test]
 fn several_owners_in_other_words() {
     let both = |names: &str, numbers: &str| with(cell("权利人姓名", names), "证件号码", numbers);
-    let (a, b) = (ZHANG, WANG);
+    let a = ZHANG;
+    let b = WANG;
     for (names, numbers) in [
         ("张三、王五 共有", format!("{a}、{b}")),
         ("张三、王五夫妇", format!("{a}、{b}")),

@@ -72,7 +72,9 @@ fn several_sheets() {
     let statistics = book.add_worksheet().set_name("统计").unwrap();
     statistics.write(0, 0, "户数").unwrap();
     statistics.write(1, 0, 2).unwrap();
-    let (first, second, old) = ("一号楼", "二号楼", "旧");
+    let first = "一号楼";
+    let second = "二号楼";
+    let old = "旧";
     fill(book.add_worksheet().set_name(first).unwrap(), &[row("1", "1", "101", "50", "张三", ZHANG)]);
     fill(book.add_worksheet().set_name(second).unwrap(), &[row("2", "1", "101", "60", "张三", ZHANG)]);
     let hidden = book.add_worksheet().set_name(old).unwrap();

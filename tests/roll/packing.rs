@@ -35,7 +35,8 @@ fn replace(from: &str, to: &str) -> Vec<u8> {
     let mut archive = zip::ZipArchive::new(Cursor::new(&whole)).unwrap();
     let count = archive.len();
     let part = |index| {
-        let (mut part, mut text) = (archive.by_index(index).unwrap(), String::new());
+        let mut part = archive.by_index(index).unwrap();
+        let mut text = String::new();
         part.read_to_string(&mut text).unwrap();
         (part.name().unwrap().into_owned(), text.replace(from, to).into_bytes())
     };

@@ -27,7 +27,8 @@ fn a_pair_that_does_not_match() {
 
 #[test]
 fn archives_of_two_polls() {
-    let (world, other) = (World::new(), World::with(Setup { decryptors: Decryptors::One, ..Setup::default() }));
+    let world = World::new();
+    let other = World::with(Setup { decryptors: Decryptors::One, ..Setup::default() });
     let area = Story::honest(&other).tell().files[files::AREA].clone();
     let refused = Story::honest(&world).tell().with(files::AREA, |bytes| *bytes = area).refused();
     assert!(refused.contains(&"pair".to_owned()), "{refused:?}");
@@ -68,7 +69,8 @@ fn a_share_in_one_archive_only() {
 fn the_weak_proof_forgery() {
     let world = World::with(Setup { decryptors: Decryptors::One, ..Setup::default() });
     let mut story = Story::honest(&world);
-    let (phi, x) = (world.election.phi(), world.deciders[0].1.clone());
+    let phi = world.election.phi();
+    let x = world.deciders[0].1.clone();
     let key = Point::generator_times(&x);
 
     // Everything that counts before the last ballot, which is voter 5's second.

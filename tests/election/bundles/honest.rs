@@ -153,7 +153,8 @@ fn a_later_record_continues_an_earlier_one() {
     let world = World::new();
     let mut early = Story { until: Until::Closed, ..Story::honest(&world) };
     early.entries.pop();
-    let (early, late) = (early.tell().zip(), Story::honest(&world).tell());
+    let early = early.tell().zip();
+    let late = Story::honest(&world).tell();
     let leaf_hashes = late.audit().leaf_hashes;
     let open = |zip: &[u8]| Record::open(Cursor::new(zip.to_vec())).unwrap();
     let compared = compare(&open(&early), &open(&late.zip()), &leaf_hashes).unwrap();

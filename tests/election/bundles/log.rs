@@ -192,7 +192,8 @@ pub(crate) fn forked(world: &World) -> Bundle {
 #[test]
 fn a_forked_log_shows_only_beside_what_somebody_kept() {
     let world = World::new();
-    let (honest, forked) = (Story::honest(&world), forked(&world));
+    let honest = Story::honest(&world);
+    let forked = forked(&world);
     // By itself it is as good as the true one.
     assert_eq!(forked.refused(), Vec::<String>::new());
     let audited = forked.audit();

@@ -33,7 +33,8 @@ fn choices_that_the_totals_show_are_told() {
 
     let desk = Desk::with(&[("record.zip", &story.tell().zip())]);
     let said = |lang: &str| one_line(&desk.verify(&["record.zip", "--lang", lang]).1);
-    let (zh, en) = (said("zh"), said("en"));
+    let zh = said("zh");
+    let en = said("en");
     for words in [
         "投票资格码由投票系统以外的人制作",
         "8 位业主中有 6 位（75%）的面积与别人都不同",

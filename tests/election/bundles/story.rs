@@ -201,7 +201,8 @@ impl<'w> Story<'w> {
                 }
             }
             if self.until >= Until::Counted {
-                let (people, area) = (people.result(world), area.result(world));
+                let people = people.result(world);
+                let area = area.result(world);
                 certificate = participation.ok().and_then(|participation| {
                     let sources = Sources {
                         opening: &world.opening,

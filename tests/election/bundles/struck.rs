@@ -153,7 +153,8 @@ pub(crate) fn compare_with_vector(name: &str, told: &[u8]) {
     let (code, said, _) = desk.verify(&["--json", "--lang", "en", &file]);
     assert_eq!(code, Some(0), "{said}");
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/vectors/");
-    let (record, report) = (format!("{folder}{name}.zip"), format!("{folder}{name}.json"));
+    let record = format!("{folder}{name}.zip");
+    let report = format!("{folder}{name}.json");
     if std::env::var("YEPIAO_VECTORS").as_deref() == Ok("write") {
         std::fs::write(&record, told).unwrap();
         std::fs::write(&report, &said).unwrap();

@@ -133,7 +133,8 @@ impl World {
         secrets.sort_by_key(|x| Point::generator_times(x).encode().to_string());
         let voters: Vec<_> = secrets.into_iter().map(|x| (Zeroizing::new(x), Point::generator_times(&x).encode())).collect();
         let list = |weight: fn(usize) -> u64| list(&voters, weight);
-        let (people_list, area_list) = (list(|_| 1), list(|i| AREAS[i]));
+        let people_list = list(|_| 1);
+        let area_list = list(|i| AREAS[i]);
         let (items, deciders) = trustees(setup.decryptors);
         let trustees_json = to_canonical(&items).unwrap();
         let mut opening = Opening {
@@ -300,7 +301,8 @@ fn one_of_three() -> (trustees::Item, Zeroizing<Scalar>) {
         SignedMessage { message, signature }
     };
     let cert = |i: usize| {
-        let (verification, encryption) = (public(&keys[i - 1]), public(&fresh(&format!("encryption {i}"))));
+        let verification = public(&keys[i - 1]);
+        let encryption = public(&fresh(&format!("encryption {i}")));
         signed(
             &keys[i - 1],
             format!(

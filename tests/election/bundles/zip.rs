@@ -85,7 +85,9 @@ fn length(bytes: &[u8]) -> u16 {
 
 /// The zip of these entries, in this order.
 pub(crate) fn zip(entries: &[Entry]) -> Vec<u8> {
-    let (mut out, mut directory, mut places) = (Vec::new(), Vec::new(), Vec::new());
+    let mut out = Vec::new();
+    let mut directory = Vec::new();
+    let mut places = Vec::new();
     for entry in entries {
         out.extend_from_slice(&entry.gap);
         let place = entry.same_place_as.map_or(out.len(), |before| places[before]);
@@ -110,7 +112,8 @@ pub(crate) fn zip(entries: &[Entry]) -> Vec<u8> {
         directory.extend_from_slice(&entry.central_extra);
         directory.extend_from_slice(&entry.comment);
     }
-    let (count, start) = (entries.len().try_into().unwrap(), out.len().try_into().unwrap());
+    let count = entries.len().try_into().unwrap();
+    let start = out.len().try_into().unwrap();
     let size = directory.len().try_into().unwrap();
     out.extend_from_slice(&directory);
     out.extend_from_slice(b"PK\x05\x06");

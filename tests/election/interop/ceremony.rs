@@ -178,7 +178,8 @@ fn hold(tool: &Tool, folder: &Path, finished: &Finished, decrypting: Decrypting<
     let list = |weight: fn(u64) -> u64| {
         CredentialList::to_json(&voters.iter().map(|(point, area, _)| (*point, weight(*area))).collect::<Vec<_>>()).unwrap()
     };
-    let (people, area) = (list(|_| 1), list(|area| area));
+    let people = list(|_| 1);
+    let area = list(|area| area);
     let files = PairFiles { election: &json, trustees: &trustees, people: &people, area: &area };
 
     // The tool takes a folder with a single archive.

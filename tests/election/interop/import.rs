@@ -17,7 +17,8 @@ fn ours(folder: &Path, arguments: &[&str]) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     let output = command.current_dir(folder).args(arguments).args(["--lang", "en"]).output().unwrap();
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).unwrap();
-    let (out, err) = (text(output.stdout), text(output.stderr));
+    let out = text(output.stdout);
+    let err = text(output.stderr);
     assert!(output.status.success(), "{arguments:?}: {out}{err}");
     out
 }
@@ -62,12 +63,14 @@ fn trustees_of_the_stock_tool_sign_and_decrypt_with_ours() {
         let poll = ["simulate", "--voters", "5", "--candidates", "0", "--seats", "0", "--matters", "2", "--paper", "1"];
         ours(at, &[&poll[..], &["--trustee-list", "trustees.json", "--out", "poll"]].concat());
         for owner in 1..=3 {
-            let (key, out) = (format!("{owner}.held"), format!("{owner}.sig"));
+            let key = format!("{owner}.held");
+            let out = format!("{owner}.sig");
             trustee(&["sign", "poll/record.zip", "--not-compared", "--key", &key, "--out", &out]);
         }
         let signed = ["--signature", "1.sig", "--signature", "2.sig", "--signature", "3.sig"];
         for owner in 1..=3 {
-            let (key, out) = (format!("{owner}.held"), format!("{owner}.part"));
+            let key = format!("{owner}.held");
+            let out = format!("{owner}.part");
             trustee(&[&["decrypt", "poll/record.zip", "--key", &key, "--out", &out][..], &signed].concat());
         }
         let parts = ["--part", "1.part", "--part", "2.part", "--part", "3.part"];

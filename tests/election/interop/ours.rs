@@ -105,7 +105,10 @@ fn ballots_by_yepiao_are_taken_by_the_independent_tool() {
             fs::write(file("credential"), voters[voter]["credential"].as_str().unwrap()).unwrap();
             fs::write(file("choices"), vote["choices"].to_string()).unwrap();
             let election = made.archive.to_str().unwrap();
-            let (credential, choices, out, hints) = (file("credential"), file("choices"), file("json"), file("hints"));
+            let credential = file("credential");
+            let choices = file("choices");
+            let out = file("json");
+            let hints = file("hints");
             let inputs = ["--election", election, "--credential", &credential, "--choices", &choices];
             let run = yepiao(&[&["ballot", "make", "--out", &out, "--hints", &hints], inputs.as_slice()].concat());
             assert!(run.status.success(), "{}", String::from_utf8_lossy(&run.stderr));

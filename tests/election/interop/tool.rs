@@ -134,7 +134,8 @@ impl Tool {
         }
         let file = folder.join(name);
         fs::write(&file, ballot).map_err(|e| e.to_string())?;
-        let (dir, file) = (folder.as_os_str(), file.as_os_str());
+        let dir = folder.as_os_str();
+        let file = file.as_os_str();
         self.ask(&[OsStr::new("election"), OsStr::new("verify-ballot"), OsStr::new("--dir"), dir, OsStr::new("--ballot"), file])
             .map(drop)
     }

@@ -250,7 +250,8 @@ fn proofs_and_parts_in_the_wrong_place_are_refused() {
             "b_proofs_for_another_credential",
             Plain,
             |w| {
-                let (point, plain) = (w.voters[2].point, w.votes[2].1.clone());
+                let point = w.voters[2].point;
+                let plain = w.votes[2].1.clone();
                 let mut ballot = w.ballot(1, &plain);
                 w.as_voter(2, |voting, _, rng| {
                     ballot.credential = point;

@@ -36,7 +36,8 @@ fn retold(e: &mut [Event], change: impl FnOnce(&mut Vec<Vec<Ciphertext>>)) {
 }
 
 fn retext(e: &mut [Event], body: Vec<u8>) {
-    let (old, new) = (Digest::of(&e[6].data[0]).to_string(), Digest::of(&body).to_string());
+    let old = Digest::of(&e[6].data[0]).to_string();
+    let new = Digest::of(&body).to_string();
     e[6].data[0] = body;
     replace(&mut e[6].data[1], &old, &new);
 }
@@ -49,7 +50,8 @@ fn share(e: &mut [Event], at: usize, change: impl FnOnce(&mut PartialDecryption)
 }
 
 fn reshare(e: &mut [Event], at: usize, body: Vec<u8>) {
-    let (old, new) = (Digest::of(&e[at].data[0]).to_string(), Digest::of(&body).to_string());
+    let old = Digest::of(&e[at].data[0]).to_string();
+    let new = Digest::of(&body).to_string();
     e[at].data[0] = body;
     replace(&mut e[at].data[1], &old, &new);
 }
@@ -343,7 +345,9 @@ fn false_shares_are_refused() {
             |w, e| {
                 let sums = tally(e);
                 e.insert(8, w.share_event(2, &sums));
-                let (phi, x, alpha) = (w.phi(), w.keys[2], sums[0][0].alpha);
+                let phi = w.phi();
+                let x = w.keys[2];
+                let alpha = sums[0][0].alpha;
                 let (factor, proof) = forged_factor(&phi, &x, &alpha, [w.nonce(), w.nonce()].map(|n| *n));
                 assert!(factor != alpha.times(&x), "not forged");
                 share(e, 9, |s| {

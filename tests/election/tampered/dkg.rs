@@ -37,7 +37,8 @@ pub struct Dkg {
 impl Dkg {
     pub fn new(size: usize, threshold: usize, rng: &mut ChaCha20Rng) -> Self {
         let mut some = |n: usize| -> Vec<Scalar> { (0..n).map(|_| Scalar::random(rng)).collect() };
-        let (signing, receiving) = (some(size), some(size));
+        let signing = some(size);
+        let receiving = some(size);
         Self { threshold, signing, receiving, polynomials: (0..size).map(|_| some(threshold)).collect() }
     }
 
@@ -54,8 +55,10 @@ impl Dkg {
 
     pub fn cert(&self, index: usize, threshold: usize, rng: &mut ChaCha20Rng) -> SignedMessage {
         let key = |secret: &Scalar| Point::generator_times(secret).encode();
-        let (at, size) = (index - 1, self.size());
-        let (vk, ek) = (key(&self.signing[at]), key(&self.receiving[at]));
+        let at = index - 1;
+        let size = self.size();
+        let vk = key(&self.signing[at]);
+        let ek = key(&self.receiving[at]);
         let context = format!(r#"{{"group":"Ed25519","size":{size},"threshold":{threshold},"index":{index}}}"#);
         let message = format!(r#"{{"context":{context},"verification":"{vk}","encryption":"{ek}"}}"#);
         signed(&self.signing[at], message, rng)

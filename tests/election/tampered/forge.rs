@@ -35,7 +35,8 @@ pub fn seal(y: &Point, m: i64, rng: &mut ChaCha20Rng) -> Sealed {
 }
 
 pub fn sum(of: &[Sealed]) -> Sealed {
-    let (m, r) = (of.iter().map(|s| s.m).sum(), of.iter().map(|s| s.r).sum());
+    let m = of.iter().map(|s| s.m).sum();
+    let r = of.iter().map(|s| s.r).sum();
     Sealed { m, r, c: of.iter().map(|s| s.c).sum() }
 }
 
@@ -109,7 +110,8 @@ impl Voting<'_> {
 
     /// All proofs of one question for these ciphertexts.
     pub fn prove(&self, plan: &Plan, sealed: &[Sealed], rng: &mut ChaCha20Rng) -> Answer {
-        let (y, scope) = (&self.y, format!("{}|{}", self.phi, self.credential));
+        let y = &self.y;
+        let scope = format!("{}|{}", self.phi, self.credential);
         let choices: Vec<EncodedCiphertext> = sealed.iter().map(|s| s.c.encode()).collect();
         let all = texts(&choices);
         let total = sum(&sealed[usize::from(plan.blank)..]);

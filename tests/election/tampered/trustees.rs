@@ -75,7 +75,8 @@ fn single_trustees_without_their_key_are_refused() {
             "k_identity",
             Blank,
             |w| {
-                let (x, nonce) = (w.keys[2], w.nonce());
+                let x = w.keys[2];
+                let nonce = w.nonce();
                 *single(w, 2) = TrusteeKey::single(&Scalar::ZERO, &nonce);
                 w.keys[2] = Scalar::ZERO;
                 w.rekey(w.x - x);

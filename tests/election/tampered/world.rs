@@ -72,7 +72,8 @@ impl World {
     pub fn plan(kind: Kind) -> Self {
         let mut rng = ChaCha20Rng::from_seed(Digest::of(format!("tampered/{kind:?}").as_bytes()).0);
         let three = ["甲", "乙\u{7f}", "丙"];
-        let (blank, min) = (matches!(kind, Kind::Blank | Kind::Mixed).then_some(true), u32::from(kind != Kind::Heavy));
+        let blank = matches!(kind, Kind::Blank | Kind::Mixed).then_some(true);
+        let min = u32::from(kind != Kind::Heavy);
         let questions = vec![question(&three, blank, min, 2), question(&["同意", "反对", "弃权"], None, 1, 1)];
         let one = |plain: &[i64]| {
             let lead: &[i64] = if blank.is_some() { &[0] } else { &[] };
@@ -154,7 +155,8 @@ impl World {
     }
 
     pub fn single(&mut self) {
-        let (x, nonce) = (*self.nonce(), self.nonce());
+        let x = *self.nonce();
+        let nonce = self.nonce();
         self.items.push(Item::Single(TrusteeKey::single(&x, &nonce)));
         self.keys.push(x);
         self.rekey(self.x + x);
@@ -243,7 +245,8 @@ impl World {
         let last: BTreeMap<String, Ballot> = ballots.map(|ballot| (ballot.credential.to_string(), ballot)).collect();
         let zero = |q: &Question| vec![Ciphertext::zero(); q.ciphertexts()];
         let mut sums: Vec<Vec<Ciphertext>> = self.params.questions.iter().map(zero).collect();
-        let (mut voters, mut total) = (0, 0_u64);
+        let mut voters = 0;
+        let mut total = 0_u64;
         for (credential, ballot) in last {
             let Some(weight) = weights.get(credential.as_str()).copied() else { continue };
             (voters, total) = (voters + 1, total.saturating_add(weight));

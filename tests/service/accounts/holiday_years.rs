@@ -65,7 +65,8 @@ fn an_entered_year_reaches_every_poll_that_is_not_published(server: &Server) {
         let request = chair.request("POST", &format!("{poll}/publish-roll")).header("If-Match", &chair.get(poll).etag());
         request.json(&version).send().ok(200);
     };
-    let (early, draft) = (begin(), begin());
+    let early = begin();
+    let draft = begin();
     publish(&early);
 
     // Meanwhile a notice has provisional days, which can be changed.

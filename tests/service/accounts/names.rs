@@ -56,7 +56,8 @@ fn who_imports_a_roll_sees_its_names_and_is_logged(server: &Server) {
 
 fn the_log_says_which_step_was_taken_and_whose_form_was_looked_at(server: &Server) {
     let election = Election::nominating(server);
-    let (chair, community) = (&election.chair, &election.community);
+    let chair = &election.chair;
+    let community = &election.community;
     let steps: Vec<Value> = entries(chair, community, "poll.moved").iter().map(|entry| entry["words"]["zh"].clone()).collect();
     assert_eq!(steps, ["公布业主名册", "开始候选人报名"]);
 

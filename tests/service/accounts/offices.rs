@@ -57,8 +57,8 @@ fn names(list: &Value) -> Vec<String> {
 fn staff_are_invited_once_and_no_chair_has_a_say(server: &Server) {
     let operator = server.operator();
     let district = create(&operator, "district", "朝阳区", None);
-    let (street, other) =
-        (create(&operator, "street", "湖滨街道", Some(&district)), create(&operator, "street", "南湖街道", None));
+    let street = create(&operator, "street", "湖滨街道", Some(&district));
+    let other = create(&operator, "street", "南湖街道", None);
     for (kind, parent) in [("district", &district), ("street", &street)] {
         operator
             .post("/api/v1/offices", &json!({ "kind": kind, "name": "错", "district": parent }))
@@ -67,7 +67,8 @@ fn staff_are_invited_once_and_no_chair_has_a_say(server: &Server) {
     let link = invite(&operator, &street);
     let shown = server.post("/api/v1/invitations/look", &json!({ "secret": link })).ok(200);
     assert_eq!((&shown["role"], &shown["office_name"]), (&json!("supervisor"), &json!("湖滨街道")));
-    let (staff, above) = (server.accepts(&link), server.accepts(&invite(&operator, &district)));
+    let staff = server.accepts(&link);
+    let above = server.accepts(&invite(&operator, &district));
     let me = staff.get("/api/v1/me").ok(200);
     assert_eq!((&me["operator"], &me["roles"], &me["offices"][0]["id"]), (&json!(false), &json!([]), &json!(street)));
 

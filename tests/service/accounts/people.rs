@@ -108,7 +108,8 @@ fn a_lost_login_costs_nothing_of_the_link(server: &Server) {
 
 fn one_account_works_for_two_communities(server: &Server) {
     let operator = server.operator();
-    let (first, second) = (operator.founds("湖光小区"), operator.founds("南湖小区"));
+    let first = operator.founds("湖光小区");
+    let second = operator.founds("南湖小区");
     let chair = operator.brings(&first, "chair");
     let link = operator.invites(&second, "supervisor");
     chair.post("/api/v1/invitations/join", &json!({ "secret": link })).ok(204);
@@ -125,7 +126,8 @@ fn one_account_works_for_two_communities(server: &Server) {
 
 fn another_community_does_not_exist(server: &Server) {
     let operator = server.operator();
-    let (ours, theirs) = (operator.founds("湖光小区"), operator.founds("南湖小区"));
+    let ours = operator.founds("湖光小区");
+    let theirs = operator.founds("南湖小区");
     let chair = operator.brings(&ours, "chair");
     let stranger = operator.brings(&theirs, "chair");
     let nowhere = chair.get("/api/v1/communities/01890000-0000-7000-8000-000000000000").problem(404, "not_found");
@@ -158,7 +160,8 @@ fn a_role_taken_away_is_gone_at_once(server: &Server) {
 fn whoever_is_dismissed_does_not_come_back_by_a_link_made_before(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
-    let (first, second) = (operator.brings(&community, "chair"), operator.brings(&community, "chair"));
+    let first = operator.brings(&community, "chair");
+    let second = operator.brings(&community, "chair");
     let member = second.brings(&community, "member");
     let path = format!("/api/v1/communities/{community}");
     // Both kinds of links: into a role, and to the account of somebody else.

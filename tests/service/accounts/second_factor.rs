@@ -200,7 +200,8 @@ fn a_program_signs_in_with_a_token_until_it_is_revoked(server: &Server) {
     let code = own_code(server, &chair);
     make("wrong password", Some(code.clone())).problem(401, "sign_in_failed");
     let made = make(PASSWORD, Some(code)).ok(201);
-    let (token, path) = (made["token"].as_str().unwrap(), format!("/api/v1/tokens/{}", made["id"].as_str().unwrap()));
+    let token = made["token"].as_str().unwrap();
+    let path = format!("/api/v1/tokens/{}", made["id"].as_str().unwrap());
     assert_eq!(operator.get(SWITCH).ok(200)["programs"], json!([operator.login]));
     assert!(server.stolen().is_none_or(|disk| !disk.contains(token)));
 

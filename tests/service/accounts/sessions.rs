@@ -165,7 +165,8 @@ fn a_new_password_ends_all_other_sessions(server: &Server) {
 
 fn a_lost_password_is_reset_by_a_superior_only(server: &Server) {
     let operator = server.operator();
-    let (ours, theirs) = (operator.founds("湖光小区"), operator.founds("南湖小区"));
+    let ours = operator.founds("湖光小区");
+    let theirs = operator.founds("南湖小区");
     let chair = operator.brings(&ours, "chair");
     let member = chair.brings(&ours, "member");
     let reset = |community: &str, account: &str| format!("/api/v1/communities/{community}/staff/{account}/reset");

@@ -136,7 +136,8 @@ fn stalled_uploads_hold_up_neither_staff_nor_other_addresses() {
     let held = submit(&server, &community, &of("3-2-501", "王小明", "13904310001"));
     let stall = |address: &str| {
         let mut stream = TcpStream::connect(server.address()).unwrap();
-        let (number, secret) = (&held.number, &held.secret);
+        let number = &held.number;
+        let secret = &held.secret;
         let head = format!(
             "POST /api/v1/public/claims/{number}/files HTTP/1.1\r\nHost: x\r\nYepiao-Secret: {secret}\r\n\
              X-Forwarded-For: {address}\r\nContent-Length: 1000000\r\n\r\n%PDF-"
@@ -164,7 +165,8 @@ fn large_uploads_wait_for_their_turn_until_the_address_has_had_its_share() {
     let paper = large_paper();
     server.memory();
     let mut codes: Vec<Value> = std::thread::scope(|scope| {
-        let (server, paper) = (&server, &paper);
+        let server = &server;
+        let paper = &paper;
         let send = |held| scope.spawn(move || Held::attaches(held, server, "application/pdf", paper));
         let sent: Vec<_> = claims.iter().cycle().take(24).map(send).collect();
         let mut ballots = ballots.iter();

@@ -79,7 +79,8 @@ fn a_flat_is_found_by_its_room_and_by_its_owner(server: &Server) {
 fn a_voter_is_found_by_the_full_name_only_by_those_who_may_look(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
-    let (chair, teller) = (operator.brings(&community, "chair"), operator.brings(&community, "teller"));
+    let chair = operator.brings(&community, "chair");
+    let teller = operator.brings(&community, "teller");
     let version = chair.takes(&community, ROLL.as_bytes());
     let voters = format!("/api/v1/communities/{community}/roll/versions/{}/voters", version["id"].as_str().unwrap());
     let found = |person: &Person<'_>, words: &str| all(&person.get(&format!("{voters}?q={}", escaped(words))).ok(200), "number");
@@ -110,7 +111,8 @@ fn claims_are_worked_off_from_a_filter_and_pages_follow_one_another(server: &Ser
     let list = format!("/api/v1/communities/{community}/claims");
     let page = |query: &str| chair.get(&format!("{list}?{query}")).ok(200);
     let first = &page("")["items"][0];
-    let (id, etag) = (first["id"].as_str().unwrap(), "\"1\"");
+    let id = first["id"].as_str().unwrap();
+    let etag = "\"1\"";
     let reject = chair.request("POST", &format!("{list}/{id}/reject")).header("If-Match", etag);
     reject.json(&json!({ "reason": "not_proven", "answer": "请补充权证照片" })).send().ok(200);
 

@@ -60,7 +60,8 @@ fn pages_answer_with_what_they_may_do_and_say_plainly_when_they_were_not_built(s
 
 fn a_public_page_has_the_card_of_its_poll(server: &Server) {
     let election = Election::nominating(server);
-    let (address, unknown) = (format!("/p/{}", election.poll), server.get("/p/111111111111111111111a"));
+    let address = format!("/p/{}", election.poll);
+    let unknown = server.get("/p/111111111111111111111a");
     let poll = election.chair.get(&election.path()).ok(200);
     let title = format!("湖光小区 · {}", poll["title"].as_str().unwrap());
     let page = server.get(&address);
@@ -148,7 +149,8 @@ fn each_part_of_the_manual_is_served_with_its_pictures(server: &Server) {
 }
 
 fn the_service_serves_its_openapi_document(server: &Server) {
-    let (yaml, json) = (server.get("/api/openapi.yaml"), server.get("/api/openapi.json"));
+    let yaml = server.get("/api/openapi.yaml");
+    let json = server.get("/api/openapi.json");
     assert_eq!((yaml.status, yaml.header("content-type")), (200, Some("application/yaml")));
     assert!(yaml.bytes == yepiao::api::openapi().unwrap().as_bytes());
     assert_eq!((json.status, json.header("content-type")), (200, Some("application/json")));

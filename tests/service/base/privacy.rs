@@ -106,7 +106,9 @@ fn story(server: Server) {
 
 /// The same for those who have no account: a claimant, who also raises an issue, and a nominee.
 fn owners(server: Server) {
-    let (name, phone, note) = ("慕容晓月", "13904319911", "我家的门铃坏了");
+    let name = "慕容晓月";
+    let phone = "13904319911";
+    let note = "我家的门铃坏了";
     let election = Election::nominating(&server);
     let claims = format!("/api/v1/public/communities/{}/claims", election.community);
     let mut claim = claims::of("1-1-108", name, phone);
@@ -150,7 +152,8 @@ fn owners(server: Server) {
     ];
     let listed = listed.map(|path| election.chair.get(&path).text);
     let open = ["/metrics".to_owned(), format!("/api/v1/public/polls/{}", election.poll)].map(|path| server.get(&path).text);
-    let (held, nominee) = (held.secret, nominee.secret);
+    let held = held.secret;
+    let nominee = nominee.secret;
     let secrets = [("claim's secret", held.as_str()), ("nominee's secret", nominee.as_str()), ("pass", pass.as_str())];
     let people = [
         ("name", name),

@@ -49,7 +49,8 @@ fn file() -> String {
 fn story(server: Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
-    let (chair, auditor) = (operator.brings(&community, "chair"), operator.brings(&community, "auditor"));
+    let chair = operator.brings(&community, "chair");
+    let auditor = operator.brings(&community, "auditor");
     let rolls = format!("/api/v1/communities/{community}/roll");
     let mut seen: Vec<Answer> = Vec::new();
     let import = chair.uploads(&community, file().as_bytes());

@@ -594,7 +594,8 @@ fn whoever_is_dismissed_from_a_poll_can_use_none_of_its_routes(server: &Server) 
             world.people["chair"].request(method, &office).send().ok(204);
         }
         for route in routes() {
-            let (known, place) = (route.known, &route.place);
+            let known = route.known;
+            let place = &route.place;
             let Who::Roles(may) = known.who else { continue };
             let is_for_all = may.contains(&"auditor") && !known.path.contains("/papers");
             // Nobody is confirmed before the voting: the stories about doors try that.

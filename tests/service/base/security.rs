@@ -31,7 +31,8 @@ fn altered(token: &str, field: &str, value: &Value) -> String {
 /// Whatever can be made of a token without its key.
 fn forgeries(token: &str, jwks: &Value) -> Vec<(&'static str, String)> {
     let key = &jwks["keys"][0];
-    let (kid, public) = (key["kid"].clone(), BASE64.decode(key["x"].as_str().unwrap()).unwrap());
+    let kid = key["kid"].clone();
+    let public = BASE64.decode(key["x"].as_str().unwrap()).unwrap();
     let signature = token.split('.').nth(2).unwrap();
     let hmac = dressed(token, &json!({ "alg": "HS256", "kid": kid }), None);
     let tag = ring::hmac::sign(&ring::hmac::Key::new(ring::hmac::HMAC_SHA256, &public), hmac.trim_end_matches('.').as_bytes());
@@ -97,7 +98,8 @@ fn two_polls_of_one_service_share_nothing(server: &Server) {
     let operator = server.signs_in(&operator.login, PASSWORD);
     let second = Open::by(server, &operator, first.poll.waited, 2);
     let teller = second.poll.appoints("teller");
-    let (own, other) = (&second.voters[0], &first.voters[0]);
+    let own = &second.voters[0];
+    let other = &first.voters[0];
     let page = second.page(own);
     second.attest(&teller, own, &page.pairing).ok(204);
     let token = second.renew(own, &page).ok(200)["access_token"].as_str().unwrap().to_owned();

@@ -20,9 +20,11 @@ const SETTINGS: [&str; 8] = [
 #[test]
 #[ignore = "needs the pages"]
 fn every_page_ends_with_the_numbers_and_the_offline_pages_keep_their_bytes() {
-    let (filed, plain) = (Server::of_the_program_with(None, &SETTINGS), Server::on_sqlite());
+    let filed = Server::of_the_program_with(None, &SETTINGS);
+    let plain = Server::on_sqlite();
     let poll = "111111111111111111111a";
-    let (vote, public) = (format!("/v/{poll}"), format!("/p/{poll}"));
+    let vote = format!("/v/{poll}");
+    let public = format!("/p/{poll}");
     for path in
         ["/", &vote, "/r", &public, "/verify", "/trustee", "/desk", "/invite", "/doors", "/help", "/help/owners", "/privacy"]
     {
@@ -58,8 +60,7 @@ fn every_page_ends_with_the_numbers_and_the_offline_pages_keep_their_bytes() {
 fn the_privacy_notice_is_made_of_the_settings_and_the_table_of_erasure() {
     let gateway = Gateway::new();
     let server = Server::of_the_program_with(None, &[&SETTINGS[..], &["--sms-url", &gateway.url]].concat());
-    let security =
-        concat!(include_str!("../../../docs/manual/security.md"), include_str!("../../../docs/reference/privacy.md"));
+    let security = concat!(include_str!("../../../docs/manual/security.md"), include_str!("../../../docs/reference/privacy.md"));
     for (path, head, sms) in [("/privacy", "| 内容 | 为什么 |", "短信公司"), ("/privacy/en", "| what | why |", "SMS company")]
     {
         let page = server.get(path);

@@ -25,7 +25,8 @@ fn invite_teller(working: &Working<'_>) -> Answer {
 
 fn a_public_recall_keeps_the_chair_from_the_roll_and_the_company(server: &Server) {
     let mut working = Working::new(server, 900);
-    let (path, community) = (working.estate.path.clone(), working.estate.community.clone());
+    let path = working.estate.path.clone();
+    let community = working.estate.community.clone();
     crate::owners::claims::submit(server, &community, &crate::owners::claims::of("1-1-106", "吴兰", "13904310001"));
     let poll = draft_recall(&working, &working.member);
     let invite_company = |by: &Person<'_>| by.post(&format!("{path}/invitations"), &json!({ "role": "property_company" }));
@@ -41,7 +42,8 @@ fn a_public_recall_keeps_the_chair_from_the_roll_and_the_company(server: &Server
 
     let director = &working.director;
     let first_id = |rest: &str| director.get(&format!("{path}/{rest}")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
-    let (flat, claim) = (first_id("roll/units"), first_id("claims"));
+    let flat = first_id("roll/units");
+    let claim = first_id("claims");
     let correction = json!({ "owners": [{ "name": "甲一" }], "reason": "核对产权证" });
     let about = json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "national" });
     for answer in [

@@ -47,7 +47,8 @@ fn every_estate_has_a_page_with_its_polls_and_notices_newest_first(server: &Serv
     let second = post(&stage, &correction).ok(201);
     assert_refused(&post(&stage, &correction), "/corrects", "");
 
-    let (mut lines, mut query) = (Vec::new(), String::new());
+    let mut lines = Vec::new();
+    let mut query = String::new();
     loop {
         let page = server.get(&format!("{public}/board?limit=1{query}")).ok(200);
         lines.push(page["items"][0].clone());
@@ -142,7 +143,8 @@ fn personal_data_are_taken_down_and_other_files_are_kept(server: &Server) {
         let entry = json!({ "kind": "contract", "title": "张三丰的合同", "text": "电话 13904310001", "annexes": [file] });
         format!("/board/{}", text(&post(&stage, &entry).ok(201)["id"]))
     });
-    let (community, public) = (stage.community.clone(), to_public(&stage.community));
+    let community = stage.community.clone();
+    let public = to_public(&stage.community);
     let open = |entry: usize, file: usize| {
         server.get(&format!("{public}{}/annexes/{}", entries[entry], text(&files[file]["sha256"]))).status
     };
@@ -167,8 +169,8 @@ fn personal_data_are_taken_down_and_other_files_are_kept(server: &Server) {
             server.get(&format!("{public}{entry}/{part}")).problem(404, "not_found");
         }
     }
-    let (lines, log) =
-        (server.get(&format!("{public}/board")).text, stage.chair.get(&format!("{community}/audit?limit=200")).text);
+    let lines = server.get(&format!("{public}/board")).text;
+    let log = stage.chair.get(&format!("{community}/audit?limit=200")).text;
     assert_eq!((lines.matches("taken_down").count(), log.matches("\"board.taken_down\"").count()), (2, 3));
     assert!(!lines.contains("张三丰") && !log.contains("张三丰"));
 }

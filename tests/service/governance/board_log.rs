@@ -71,7 +71,8 @@ fn judge(server: &Server, about: &Notice, printed: &Notice) -> Value {
 /// Changes an entry's text in the database, and its digest with it.
 fn rewrite(server: &Server, notice: &Notice, from: &str, to: &str) {
     let content = server.get(&format!("{}/frozen", notice.path)).text.replace(from, to);
-    let (digest, id) = (Digest::of(content.as_bytes()), &notice.id);
+    let digest = Digest::of(content.as_bytes());
+    let id = &notice.id;
     execute(server, &format!("UPDATE board_entries SET content = '{content}', digest = '{digest}' WHERE id = '{id}';"));
 }
 
@@ -82,7 +83,10 @@ fn list_names(zip: &[u8]) -> Vec<String> {
 fn a_printed_notice_shows_that_a_row_was_changed(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
     let post = |text| post_and_print(server, &stage.chair, &stage.community, text);
-    let (first, second, third, fourth) = (post("电话 13904310001"), post("工程款 8 万元"), post("明天停水"), post("后天停电"));
+    let first = post("电话 13904310001");
+    let second = post("工程款 8 万元");
+    let third = post("明天停水");
+    let fourth = post("后天停电");
     assert_eq!(read_printed_link(server, &first.path), first.link);
     let take_down = format!("{}/board/{}/take-down", stage.community, first.id);
     stage.chair.post(&take_down, &json!({ "only_files": false })).ok(200);
@@ -131,7 +135,8 @@ fn the_poster_and_every_notice_print_the_estates_own_fingerprint(server: &Server
 
 fn a_resolution_names_its_minutes_which_only_the_full_form_has(server: &Server) {
     let working = Working::new(server, 900);
-    let (director, meetings) = (&working.director, format!("{}/meetings", working.estate.path));
+    let director = &working.director;
+    let meetings = format!("{}/meetings", working.estate.path);
     let id = director.post(&meetings, &plan(&json!(day(server, 0)))).ok(201)["id"].take();
     let meeting = format!("{meetings}/{}", id.as_str().unwrap());
     record(director, &meeting, 4, &[3]).ok(200);
@@ -148,7 +153,8 @@ fn a_resolution_names_its_minutes_which_only_the_full_form_has(server: &Server) 
     let report = verify(&full, None);
     assert_eq!([&report["verdict"], &report["evidence"]["form"]], ["valid", "full"]);
     assert_eq!(report["evidence"]["board"]["attachments"].as_array().unwrap().len(), 2);
-    let (mut archive, mut minutes) = (zip::ZipArchive::new(Cursor::new(full)).unwrap(), String::new());
+    let mut archive = zip::ZipArchive::new(Cursor::new(full)).unwrap();
+    let mut minutes = String::new();
     archive.by_name("named/minutes.json").unwrap().read_to_string(&mut minutes).unwrap();
     assert_eq!(names[0], Digest::of(minutes.as_bytes()).to_string());
     assert!(minutes.contains("\"salt\"") && minutes.contains("欧阳书记"), "{minutes}");
@@ -187,13 +193,15 @@ stories!(
 #[test]
 fn a_restore_explains_the_notices_that_it_lost_and_no_others() {
     let server = Server::of_the_program(None);
-    let (secrets, now) = (server.folder().join("secrets.toml"), server.now().to_string());
+    let secrets = server.folder().join("secrets.toml");
+    let now = server.now().to_string();
     let place =
         ["--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--test-clock", "--test-clock-from", &now];
     let link = program(&[&["admin", "invite", "--role", "operator"], &place[..]].concat()).ok();
     let operator = server.accepts(link.trim().split_once('#').unwrap().1);
     let id = operator.founds("湖光小区");
-    let (chair, community) = (operator.brings(&id, "chair").login, format!("/api/v1/communities/{id}"));
+    let chair = operator.brings(&id, "chair").login;
+    let community = format!("/api/v1/communities/{id}");
     let post = |server: &Server, text: &str| post_and_print(server, &server.signs_in(&chair, PASSWORD), &community, text);
     let kept = post(&server, "工程款 8 万元");
     let backup = server.folder().join("backup.db");

@@ -53,7 +53,8 @@ fn a_chosen_company_leads_to_its_contract_and_its_account(server: &Server) {
     fund["amount"] = json!(900_000);
     let items = [matter("property_company", "是否选聘安和物业"), matter("management_rules", "是否修改管理规约"), fund];
     let poll = decide(server, &items, 3);
-    let (chair, community) = (&poll.chair, poll.community.as_str());
+    let chair = &poll.chair;
+    let community = poll.community.as_str();
     poll.step("file", &json!({}));
     assert_eq!(list_kinds(chair), ["change_company_account", "post_rules", "post_settlement", "sign_contract"]);
 

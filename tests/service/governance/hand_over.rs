@@ -22,7 +22,8 @@ fn both_sides_sign_a_sheet_and_those_who_left_read_who_took_over(server: &Server
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let leader = operator.brings(&community, "chair");
-    let (helper, teller) = (leader.brings(&community, "member"), leader.brings(&community, "teller"));
+    let helper = leader.brings(&community, "member");
+    let teller = leader.brings(&community, "teller");
     let estate = Estate::new(server, &leader, &community, [&SEVEN, &[]], 1000);
     let director = server.accepts(&estate.invite(&leader, "张三"));
     let print = |person: &Person<'_>| person.get(&format!("{}/hand-over/print", estate.term));
@@ -67,7 +68,8 @@ fn the_titles_follow_who_runs_the_desk(server: &Server) {
 fn a_hand_over_that_is_done_does_not_come_back_with_a_new_colleague(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
-    let (leader, office) = (operator.brings(&community, "chair"), supervise(server, &community));
+    let leader = operator.brings(&community, "chair");
+    let office = supervise(server, &community);
     let mut members = ["张三", "李四", "赵六", "孙七", "钱八"].map(|name| json!({ "name": name }));
     members[0]["office"] = json!("director");
     let terms = format!("/api/v1/communities/{community}/terms");

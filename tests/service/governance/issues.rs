@@ -185,7 +185,8 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
 fn an_issue_leads_to_a_survey_to_which_anybody_can_object(server: &Server) {
     let (community, mut chair) = found_estate(server);
     chair.takes(&community, "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,89.56,张三,990104194702218134\n".as_bytes());
-    let (estate, all) = (format!("/api/v1/communities/{community}"), format!("/api/v1/public/communities/{community}/issues"));
+    let estate = format!("/api/v1/communities/{community}");
+    let all = format!("/api/v1/public/communities/{community}/issues");
     let issue = Raised::new(server, &community, &leak());
     let survey =
         json!({ "purpose": "opinion", "title": "屋顶怎么修", "questions": [{ "text": "怎么修", "options": ["补", "翻新"] }] });

@@ -311,7 +311,8 @@ fn an_added_or_renamed_owner_is_marked_like_a_changed_number(server: &Server) {
     vote.answer_from(103, "路人乙", "13904319998", FAVOUR);
     vote.wait_past("closes_at", 1);
     let closed = vote.close();
-    let (said, one) = (&closed["disclosure"], counted(1, AREA));
+    let said = &closed["disclosure"];
+    let one = counted(1, AREA);
     assert_eq!(
         json!([count_options(&closed), said["held_back"], said["from_changed_numbers"], closed["totals"]["lapsed"]]),
         json!([[1, 2, 0], 2, 1, 1])
@@ -327,7 +328,8 @@ fn a_cancelled_vote_publishes_its_people_from_five_answers_on(server: &Server) {
         // Taking an opponent off the roll first hides nothing.
         vote.correct(101, &json!({ "leave_out": true }));
         vote.estate.chair.post(&vote.estate.path(&format!("{}/cancel", vote.list)), &json!({ "reason": "方案要改" })).ok(200);
-        let (cancelled, entry) = (vote.read_public(), vote.read_entry());
+        let cancelled = vote.read_public();
+        let entry = vote.read_entry();
         let count = &cancelled["head_count"];
         assert_eq!(json!([count["answered"], count["options"], cancelled["totals"]]), json!([against + 1, options, null]));
         assert!(!count.to_string().contains("area"));
@@ -343,7 +345,8 @@ fn a_closed_objection_is_printed_as_answered(server: &Server) {
     let objection =
         json!({ "list": id, "name": "江昌", "room": "3-1-101", "contact": "0431-00000002", "text": "电梯挡了我家的窗。" });
     let number = server.post(&vote.estate.public("issues"), &objection).ok(201)["number"].clone();
-    let (chair, issue) = (&vote.estate.chair, vote.estate.path(&format!("issues/{number}")));
+    let chair = &vote.estate.chair;
+    let issue = vote.estate.path(&format!("issues/{number}"));
     let assignment = json!({ "summary": "一楼采光", "party": "residents_committee" });
     chair.put(&format!("{issue}/assignment"), &chair.get(&issue).etag(), &assignment).ok(200);
     chair.post(&format!("{issue}/replies"), &json!({ "text": "已经看过。", "closes": true })).ok(200);

@@ -127,11 +127,13 @@ fn every_line_has_a_receipt_and_the_full_form_is_counted_again(server: &Server) 
     }
     let withdrawal = enter(&estate, &list, 201, &json!({ "withdraw": true }));
     estate.wait_days(14);
-    let (public, full) = (download_public(&estate, &list), download_full(&estate, &list));
+    let public = download_public(&estate, &list);
+    let full = download_full(&estate, &list);
     assert_eq!([&first, &entered, &withdrawal].map(|receipt| judge(&public, receipt)), ["included"; 3]);
     let statuses = [&first, &entered, &withdrawal].map(|receipt| judge(&full, receipt));
     assert_eq!(statuses, ["included replaced", "included counts", "included withdrawal"]);
-    let (shown, found) = (server.get(&estate.public(&list)).ok(200), verify(&full, None)["evidence"].take());
+    let shown = server.get(&estate.public(&list)).ok(200);
+    let found = verify(&full, None)["evidence"].take();
     assert_eq!(json!([found["list"]["is_recounted"], found["list"]["end"]["totals"]["verdict"]]), json!([true, "carried"]));
     assert_eq!(found["list"]["end"]["totals"]["questions"], shown["totals"]["questions"]);
     assert_eq!(shown["signed_end"], json!({ "digest": found["list"]["digest"], "proved_from": shown["published_at"] }));
@@ -139,7 +141,8 @@ fn every_line_has_a_receipt_and_the_full_form_is_counted_again(server: &Server) 
     assert!(estate.chair.get(&estate.path("audit?limit=200")).text.contains("looked.list_lines"));
 
     // Each hash of the public form needs a salt that only the full form has.
-    let (public_text, lines) = (json!(unpack(&public)).to_string(), unpack(&full).remove("list/lines.jsonl").unwrap());
+    let public_text = json!(unpack(&public)).to_string();
+    let lines = unpack(&full).remove("list/lines.jsonl").unwrap();
     nowhere("the public form", &public_text, &[("name", &name_of(101)), ("agent", "司马代")]);
     let mut salts = BTreeSet::new();
     for line in lines.lines().map(|line| serde_json::from_str::<Value>(line).unwrap()) {
@@ -228,7 +231,8 @@ fn a_petitions_evidence_is_for_its_initiator_and_supervisors(server: &Server) {
     let estate = petitions::Estate::new(server);
     estate.chair.takes(&estate.community, petitions::roll("3", petitions::phone_of).as_bytes());
     let read_public_views = || ["board", "lists"].map(|rest| server.get(&estate.public(rest)).ok(200));
-    let (views_before, audit_before) = (read_public_views(), estate.chair.get(&estate.path("audit?limit=200")).text);
+    let views_before = read_public_views();
+    let audit_before = estate.chair.get(&estate.path("audit?limit=200")).text;
     let open = || estate.open(&petitions::owner(101), &petitions::phone_of(101), &json!({ "kind": "recall", "text": "罢免" }));
     let petition = open();
     let pass = estate.pass(&petition, &petitions::owner(102), &petitions::phone_of(102));
@@ -313,7 +317,8 @@ fn a_line_that_a_restore_lost_is_no_accusation() {
     program(&["restore", "--database", &restored, backup.to_str().unwrap()]).ok();
     let server = server.serving(&restored);
     server.wait(60);
-    let (chair, path) = (server.signs_in(&chair, PASSWORD), format!("/api/v1/communities/{community}/{list}"));
+    let chair = server.signs_in(&chair, PASSWORD);
+    let path = format!("/api/v1/communities/{community}/{list}");
     let later = chair.post(&format!("{path}/lines"), &next_line).ok(200)["receipt"].take();
     assert_eq!(ask_status(&server, &community, text(&lost[0]["note"])).ok(200)["restores"][0]["kept"], 2);
 

@@ -35,8 +35,11 @@ impl Insider<'_, '_> {
     }
 
     fn act(&mut self, is_over: bool) {
-        let (position, kind, phone) = (self.draw(self.untouched.len()), self.draw(9), self.new_phone());
-        let (room, vote) = (self.untouched[position], &*self.vote);
+        let position = self.draw(self.untouched.len());
+        let kind = self.draw(9);
+        let phone = self.new_phone();
+        let room = self.untouched[position];
+        let vote = &*self.vote;
         let answer_as = |name: &str| {
             if !is_over {
                 vote.answer_from(room, name, &phone, FAVOUR);
@@ -118,8 +121,10 @@ fn play(vote: &mut Vote<'_>, seed: u8) -> (bool, bool) {
     let take_down = vote.estate.path(&format!("board/{}/take-down", vote.find_entry().unwrap()));
     assert_eq!(vote.estate.chair.post(&take_down, &json!({ "only_files": false })).status / 100, 4, "seed {seed}");
 
-    let (result, entry) = (vote.read_public(), vote.read_entry());
-    let (totals, said) = (&result["totals"], &result["disclosure"]);
+    let result = vote.read_public();
+    let entry = vote.read_entry();
+    let totals = &result["totals"];
+    let said = &result["disclosure"];
     assert_eq!(totals["entitled"], at_deadline["entitled"], "seed {seed}");
     let number = |value: &Value| value.as_u64().unwrap();
     let restore = |measure: &str| {
@@ -154,7 +159,8 @@ fn play(vote: &mut Vote<'_>, seed: u8) -> (bool, bool) {
 }
 
 fn no_line_is_replaced_and_no_verdict_changed_without_a_public_mark(server: &Server) {
-    let (mut vote, mut rounds) = (Vote::new(server, &write_roll(&ROOMS)), Vec::new());
+    let mut vote = Vote::new(server, &write_roll(&ROOMS));
+    let mut rounds = Vec::new();
     for seed in 0..SEEDS {
         rounds.push(play(&mut vote, seed));
         vote.import(&write_roll(&ROOMS));

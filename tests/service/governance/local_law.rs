@@ -40,7 +40,8 @@ fn found<'s, const N: usize>(server: &'s Server, places: [&str; N]) -> [Estate<'
         let community = operator.founds_under(&format!("湖光小区{number}期"), places[number]);
         let estate = Estate { server, chair: operator.brings(&community, "chair"), community, number };
         let row = |room: u32| {
-            let (area, name) = (if room <= 105 { 30 } else { 100 }, owner(room)["name"].as_str().unwrap().to_owned());
+            let area = if room <= 105 { 30 } else { 100 };
+            let name = owner(room)["name"].as_str().unwrap().to_owned();
             format!("3,1,{room},{area},{name},{},{}\n", id_number(room), estate.phone(room))
         };
         let roll = format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{}", (101..=120).map(row).collect::<String>());
@@ -221,14 +222,16 @@ fn a_change_of_the_place_is_posted_for_the_owners(server: &Server) {
 
 fn a_recall_in_xian_needs_a_fifth_of_the_people_alone_and_is_due_in_thirty_days(server: &Server) {
     let [estate] = found(server, ["shaanxi-xian"]);
-    let (recall, meeting) = (estate.open_petition("recall", 101), estate.open_petition("meeting", 102));
+    let recall = estate.open_petition("recall", 101);
+    let meeting = estate.open_petition("meeting", 102);
     // Both keep the law of their beginning.
     estate.move_to("jilin-changchun");
     estate.enter_signatures(&recall, &[102, 103]);
     estate.hand_in(&recall).problem(409, "petition_short");
     estate.enter_signatures(&recall, &[104]);
     estate.hand_in(&recall).ok(204);
-    let (handed_in, duty) = (estate.read_handed_in(), estate.find_duty("answer_petition"));
+    let handed_in = estate.read_handed_in();
+    let duty = estate.find_duty("answer_petition");
     assert_eq!([&handed_in["due"]["day"], &duty["due"]], ["2026-04-02"; 2]);
     for citation in [&handed_in["threshold"]["citation"], &handed_in["due"]["citation"], &duty["law"]] {
         assert_eq!(source(citation), ("L", "《陕西省物业服务管理条例》第 56 条"));

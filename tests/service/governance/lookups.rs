@@ -40,9 +40,11 @@ fn an_answer_reads_neither_the_flats_nor_the_lines_of_others(server: &Server) {
 
 fn a_roll_from_before_the_index_works_at_once_and_is_indexed(server: &Server) {
     let estate = Estate::new(server);
-    let (list, pass) = (publish_survey(&estate, &json!([])), estate.pass("3", 604, 604));
+    let list = publish_survey(&estate, &json!([]));
+    let pass = estate.pass("3", 604, 604);
     let count_lookups = || tables(server.database(), "SELECT 1")["roll_lookups"];
-    let (count, page) = (count_lookups(), server.get(estate.public("").trim_end_matches('/')).ok(200));
+    let count = count_lookups();
+    let page = server.get(estate.public("").trim_end_matches('/')).ok(200);
     execute(server, "DELETE FROM roll_lookups; UPDATE rolls SET is_indexed = FALSE, buildings = NULL;");
     let own = estate.answer(&list, &pass, &json!({ "answers": [1] })).ok(200);
     assert_eq!(server.get(estate.public("").trim_end_matches('/')).ok(200), page);
@@ -110,10 +112,12 @@ fn a_flat_that_was_corrected_with_a_wrong_lookup_key_is_found_when_the_key_is_ba
     let server = Server::of_the_program(None);
     let estate = Estate::new(&server);
     let list = publish_survey(&estate, &json!([]));
-    let (line, lines) = (estate.line(&list, "3", 101, &json!({ "answers": [0] })), estate.path(&format!("{list}/lines")));
+    let line = estate.line(&list, "3", 101, &json!({ "answers": [0] }));
+    let lines = estate.path(&format!("{list}/lines"));
     let card = estate.chair.get(&estate.path("roll/card?unit=3-1-101")).ok(200);
     let correct = estate.path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap()));
-    let (login, file) = (estate.chair.login, server.folder().join("secrets.toml"));
+    let login = estate.chair.login;
+    let file = server.folder().join("secrets.toml");
     program(&["secrets", "--test", "--out", server.folder().join("other.toml").to_str().unwrap()]).ok();
     let [(_, own_key), (_, other_key)] = ["secrets.toml", "other.toml"].map(|file| read_key(&server, file, "lookup"));
     let secrets = fs::read_to_string(&file).unwrap();

@@ -56,7 +56,8 @@ impl<'s> Estate<'s> {
     fn new(server: &'s Server, place: &str, starts_on: &str, ends_on: &str) -> Self {
         let operator = server.operator();
         let community = operator.founds_under("湖光小区", place);
-        let (chair, supervisor) = (operator.brings(&community, "chair"), operator.brings(&community, "supervisor"));
+        let chair = operator.brings(&community, "chair");
+        let supervisor = operator.brings(&community, "supervisor");
         let path = format!("/api/v1/communities/{community}");
         chair.post(&format!("{path}/meetings"), &plan(&json!("2026-03-02"))).problem(409, "no_term");
         let mut members = NAMES.map(|name| json!({ "name": name }));
@@ -181,7 +182,9 @@ fn a_meeting_goes_from_its_agenda_to_its_notice(server: &Server) {
     estate.wait(1);
     estate.resign("周五");
     estate.resign("吴六");
-    let (chair, second, third) = (&estate.chair, estate.draft("2026-03-13"), estate.draft("2026-03-20"));
+    let chair = &estate.chair;
+    let second = estate.draft("2026-03-13");
+    let third = estate.draft("2026-03-20");
     assert_eq!(verdicts(&record(chair, &second, 5, &[2, 3, 4])), ["not_passed", "passed_with_seats_empty", "passed"]);
     assert!(chair.get(&format!("{second}/minutes")).text.contains("会前没有在小区主页上公告"));
     assert_eq!(verdicts(&chair.get(&meeting)), ["not_passed", "passed"]);
@@ -204,7 +207,9 @@ fn a_meeting_goes_from_its_agenda_to_its_notice(server: &Server) {
     // Three of seven decide nothing, even if all agree.
     estate.resign("郑七");
     estate.resign("李四");
-    let (rump, late, before) = (estate.draft("2026-03-13"), estate.draft("2026-03-13"), estate.draft("2026-03-11"));
+    let rump = estate.draft("2026-03-13");
+    let late = estate.draft("2026-03-13");
+    let before = estate.draft("2026-03-11");
     assert_eq!(verdicts(&record(chair, &rump, 3, &[3])), ["too_few_present"]);
     let notice = estate.entry(&step(chair, &rump, "notice").ok(200)["notice_entry"]);
     assert!(notice.contains("在任委员不足 4 人，不能作出决定"), "{notice}");
@@ -305,7 +310,8 @@ fn the_end_of_the_companys_contract_brings_a_vote(server: &Server) {
 
 fn minutes_have_the_discussion_and_tell_opposing_from_abstaining(server: &Server) {
     let estate = Estate::new(server, "jilin-changchun", "2026-01-10", "2031-01-09");
-    let (chair, meeting) = (&estate.chair, estate.draft("2026-03-01"));
+    let chair = &estate.chair;
+    let meeting = estate.draft("2026-03-01");
     let ids: Vec<Value> =
         chair.get(&meeting).ok(200)["members"].as_array().unwrap().iter().map(|one| one["id"].clone()).collect();
     let discussion = "孙三认为报价偏高。";

@@ -164,7 +164,8 @@ impl<'s> Estate<'s> {
     pub(crate) fn sign_survey(&self, agent: &str, remark: &str) -> (String, [String; 3]) {
         let list = self.draft(&survey());
         self.step(&list, "publish").ok(200);
-        let (pass, said) = (self.pass("3", 101, 101), json!({ "answers": [0], "comment": { "text": remark } }));
+        let pass = self.pass("3", 101, 101);
+        let said = json!({ "answers": [0], "comment": { "text": remark } });
         self.answer(&list, &pass, &said).ok(200);
         let mandate = merge(said, &json!({ "way": "mandate", "scan": self.scan(&list), "agent": agent }));
         self.enter(&self.chair, &list, &self.line(&list, "3", 101, &mandate)).ok(200);
@@ -258,7 +259,9 @@ fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
         { "options": [counted(2, 25_620), counted(1, 14_000)], "skipped": counted(0, 0) },
         { "options": [counted(1, 19_810), counted(1, 5_810)], "skipped": counted(1, 14_000) },
     ]);
-    let (entitled, answered, silent) = (counted(25, 185_620), counted(3, 39_620), counted(22, 146_000));
+    let entitled = counted(25, 185_620);
+    let answered = counted(3, 39_620);
+    let silent = counted(22, 146_000);
     assert_eq!(
         totals,
         json!({ "entitled": entitled, "answered": answered, "silent": silent, "lapsed": 0, "questions": questions })
@@ -271,7 +274,8 @@ fn a_survey_counts_each_owners_last_word_and_decides_nothing(server: &Server) {
         posted.contains("没有答复的 22 人") && posted.contains("不是表决，不产生决定") && !posted.contains("通过"),
         "{posted}"
     );
-    let (public, stolen) = (server.get(&estate.public("lists")).text + &posted, server.stolen().unwrap_or_default());
+    let public = server.get(&estate.public("lists")).text + &posted;
+    let stolen = server.stolen().unwrap_or_default();
     for personal in ["欧阳", "司马代", "车位不够用", SIGNATURE] {
         assert!(!public.contains(personal) && !stolen.contains(personal), "{personal}");
     }
@@ -480,8 +484,8 @@ fn a_mistyped_paper_is_corrected_but_an_owners_own_answer_is_not(server: &Server
     let list = estate.draft(&survey());
     estate.step(&list, "publish").ok(200);
     let upload = estate.chair.request("POST", &estate.path(&format!("{list}/scans")));
-    let (scan, earlier) =
-        (upload.raw("application/octet-stream", PAPER.as_bytes()).send().ok(201)["id"].take(), server.now().to_string());
+    let scan = upload.raw("application/octet-stream", PAPER.as_bytes()).send().ok(201)["id"].take();
+    let earlier = server.now().to_string();
     server.wait(60);
     let paper = |room, more: Value| estate.line(&list, "3", room, &merge(json!({ "way": "paper", "scan": scan }), &more));
     let counts = |line: &Value| estate.enter(&estate.chair, &list, line).ok(200)["counts"] == true;

@@ -67,7 +67,8 @@ fn change_number(election: &Election<'_>, phone: &str) {
 
 fn an_owner_reads_and_adds_to_their_own_issues(server: &Server) {
     let election = Election::nominating(server);
-    let (chair, community) = (&election.chair, &election.community);
+    let chair = &election.chair;
+    let community = &election.community;
     let company = chair.brings(community, "property_company");
     let (_, name, phone) = OWNERS[0];
     let type_issue = |name: &str, contact: &str| {
@@ -90,7 +91,8 @@ fn an_owner_reads_and_adds_to_their_own_issues(server: &Server) {
     assert_eq!(json!([details["name"], details["contact"], details["signed_in"]]), json!([name, phone, true]));
     assert_eq!(typed.look(chair).ok(200)["signed_in"], false);
 
-    let (additions, more) = (format!("{}/additions", issue.public), json!({ "text": format!("又漏了，找{name}，{phone}") }));
+    let additions = format!("{}/additions", issue.public);
+    let more = json!({ "text": format!("又漏了，找{name}，{phone}") });
     neighbour.post(&additions, &more).problem(404, "not_found");
     owner.post(&additions, &json!({ "text": " " })).problem(422, "field_invalid");
     owner.withdraw(&issue.public).problem(422, "field_invalid");

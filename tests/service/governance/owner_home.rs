@@ -182,7 +182,8 @@ fn the_home_is_the_same_after_opening_and_signing_petitions(server: &Server) {
 
 fn the_home_is_the_same_after_a_secret_ballot(server: &Server) {
     let open = Open::new(server, 4);
-    let (community, teller) = (&open.poll.community, open.poll.appoints("teller"));
+    let community = &open.poll.community;
+    let teller = open.poll.appoints("teller");
     let owner = json!({ "unit": { "building": "1", "stair": "1", "room": "101" }, "name": "业主甲" });
     let pass = sign_in(server, community, &owner, "13804310000");
     let voter = &open.voters[0];
@@ -196,7 +197,8 @@ fn the_home_is_the_same_after_a_secret_ballot(server: &Server) {
 
 fn only_the_owner_sees_that_a_paper_ballot_was_issued(server: &Server) {
     let desk = Desk::new(server, 4, &[], 1);
-    let (community, path) = (&desk.open.poll.community, desk.open.path("voter-requests/own"));
+    let community = &desk.open.poll.community;
+    let path = desk.open.path("voter-requests/own");
     let unit = json!({ "building": "1", "stair": "1", "room": "101" });
     let created = server.post(&path, &json!({ "unit": unit, "way": "post", "phone": "13900002468" })).ok(201);
     let pass = sign_in(server, community, &json!({ "unit": unit, "name": "业主甲" }), "13804310000");

@@ -26,7 +26,10 @@ fn roll_with_chairs_phone(flat: u32) -> String {
 /// The owner of 102 has it with a co-owner, and the two also have 7栋 909. Together that is 123.45 m². The keyword
 /// 共有 tells the import that two rows of a flat are co-owners.
 fn roll_with_a_couple() -> String {
-    let (name, number, other_number, phone) = (name_of(102), id_number(102), id_number(121), phone_of(102));
+    let name = name_of(102);
+    let number = id_number(102);
+    let other_number = id_number(121);
+    let phone = phone_of(102);
     let shared = format!("3,1,102,50,{CO_OWNER}共有,{other_number},\n");
     let second_flat = format!("7,1,909,73.45,{name},{number},{phone}\n7,1,909,73.45,{CO_OWNER}共有,{other_number},\n");
     format!("{}{shared}{second_flat}", roll("3", phone_of))
@@ -49,7 +52,9 @@ fn list_upcoming(estate: &Estate<'_>, person: &Person<'_>) -> Vec<Value> {
 
 fn only_a_supervisor_changes_or_lifts_a_supervisors_hold(server: &Server) {
     let estate = Estate::new(server);
-    let (chair, supervisor, hold) = (&estate.chair, &estate.supervisor, estate.path("retention/hold"));
+    let chair = &estate.chair;
+    let supervisor = &estate.supervisor;
+    let hold = estate.path("retention/hold");
     let is_out_of_the_chairs_reach = || {
         chair.request("DELETE", &hold).send().problem(403, "supervisors_hold");
         chair.post(&hold, &json!({ "reason": "改成我的" })).problem(403, "supervisors_hold");

@@ -96,7 +96,8 @@ impl<'s> Estate<'s> {
         server.wait_until(9);
         let operator = server.operator();
         let community = operator.founds_under("湖光小区", place);
-        let (chair, supervisor) = (operator.brings(&community, "chair"), operator.brings(&community, "supervisor"));
+        let chair = operator.brings(&community, "chair");
+        let supervisor = operator.brings(&community, "supervisor");
         Self { server, operator, chair, supervisor, community }
     }
 
@@ -317,7 +318,8 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
 fn a_first_assembly_is_asked_for_before_there_is_a_roll(server: &Server) {
     let estate = Estate::new(server);
     let stated = |room, phone: &str| merge(owner(room), &json!({ "phone": phone, "area": 6_000 }));
-    let (initiator, first) = (stated(102, &phone_of(102)), json!({ "kind": "first_meeting", "entitled": counted(60, 600_000) }));
+    let initiator = stated(102, &phone_of(102));
+    let first = json!({ "kind": "first_meeting", "entitled": counted(60, 600_000) });
     assert_eq!(server.get(&estate.public("petitions")).ok(200)["has_roll"], false);
     server.post(&estate.public("petition-code"), &merge(owner(102), &json!({ "area": 6_000 }))).problem(422, "field_invalid");
     let unfit = estate.try_open(&initiator, &phone_of(102), &merge(first.clone(), &json!({ "entitled": counted(60, 6_000) })));

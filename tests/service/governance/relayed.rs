@@ -13,7 +13,8 @@ use crate::voting::notices::{begun, filled, froze};
 use crate::voting::polls::{Stage, matter};
 
 fn entries_and_replies_for_another_body_name_the_role_that_entered_them(server: &Server) {
-    let (estate, operator) = (Estate::new(server), server.operator());
+    let estate = Estate::new(server);
+    let operator = server.operator();
     let [member, supervisor] = ["member", "supervisor"].map(|role| operator.brings(&estate.community, role));
     let post = |signer: &str| {
         let entry = json!({ "kind": "notice", "title": "关于联名无效的通知", "text": "联名无效。", "signer": signer });
@@ -143,7 +144,8 @@ fn a_committee_that_signs_a_poll_as_another_group_is_marked_with_the_role(server
 }
 
 fn a_relayed_notice_names_the_street_office_and_has_no_place_for_its_seal(server: &Server) {
-    let (estate, operator) = (Estate::new(server), server.operator());
+    let estate = Estate::new(server);
+    let operator = server.operator();
     let office = operator.post("/api/v1/offices", &json!({ "kind": "street", "name": "湖滨街道" })).ok(201);
     operator.request("PUT", &estate.path("office")).json(&json!({ "office": office["id"] })).send().ok(204);
     let print = |signer: &str| {
@@ -172,7 +174,8 @@ fn a_caretaker_is_not_the_committee_and_an_ended_committee_is_not_its_successor(
 
 fn the_mark_names_the_director_and_the_committee_can_undo_her_take_down(server: &Server) {
     let working = Working::new(server, 100);
-    let (director, board) = (&working.director, format!("{}/board", working.estate.path));
+    let director = &working.director;
+    let board = format!("{}/board", working.estate.path);
     let notice = json!({ "kind": "notice", "title": "换届", "text": "下月换届。", "signer": "renewal_group" });
     let entry = director.post(&board, &notice).ok(201);
     assert_eq!(entry["relayed_by"], "director");

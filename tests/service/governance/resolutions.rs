@@ -17,7 +17,8 @@ fn draft(working: &Working<'_>, days: i64) -> String {
 
 fn a_backdated_departure_makes_no_meeting_quorate(server: &Server) {
     let working = Working::new(server, 900);
-    let (director, meeting) = (&working.director, draft(&working, -3));
+    let director = &working.director;
+    let meeting = draft(&working, -3);
     let verdict = |meeting: &str| record(director, meeting, 2, &[2]).ok(200)["resolutions"][0]["verdict"].take();
     assert_eq!(verdict(&meeting), "too_few_present");
     for name in ["赵六", "孙七"] {
@@ -41,7 +42,8 @@ fn a_backdated_departure_makes_no_meeting_quorate(server: &Server) {
 
 fn a_backdated_departure_changes_no_signed_minutes(server: &Server) {
     let working = Working::new(server, 900);
-    let (director, meeting) = (&working.director, draft(&working, -3));
+    let director = &working.director;
+    let meeting = draft(&working, -3);
     record(director, &meeting, 3, &[3]).ok(200);
     assert!(scan(director, &meeting).status < 300);
     let print = || director.get(&format!("{meeting}/minutes")).text;
@@ -77,7 +79,8 @@ fn to_move_the_term_or_undo_a_seat_changes_no_past_meeting(server: &Server) {
 
 fn a_matter_of_the_owners_is_posted_as_a_motion(server: &Server) {
     let working = Working::new(server, 900);
-    let (director, meeting) = (&working.director, draft(&working, 0));
+    let director = &working.director;
+    let meeting = draft(&working, 0);
     let shown = director.get(&meeting);
     let all: Vec<Value> = shown.ok(200)["members"].as_array().unwrap().iter().map(|member| member["id"].clone()).collect();
     let resolutions = json!([

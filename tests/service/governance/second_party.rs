@@ -25,7 +25,8 @@ impl<'s> Working<'s> {
     pub(super) fn new(server: &'s Server, days_left: i64) -> Self {
         let operator = server.operator();
         let community = operator.founds("湖光小区");
-        let (leader, supervisor) = (operator.brings(&community, "chair"), operator.brings(&community, "supervisor"));
+        let leader = operator.brings(&community, "chair");
+        let supervisor = operator.brings(&community, "supervisor");
         let roll = leader.takes(&community, file(&[]).as_bytes())["id"].clone();
         let estate = Estate::new(server, &leader, &community, [&SEVEN[..5], &[]], days_left + 1);
         let [director, member] = ["张三", "李四"].map(|name| server.accepts(&estate.invite(&leader, name)));
@@ -175,7 +176,8 @@ fn the_street_cannot_take_a_committee_apart_piece_by_piece(server: &Server) {
 fn a_chair_who_never_linked_her_seat_is_not_replaced_by_a_link(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
-    let (chair, supervisor) = (operator.brings(&community, "chair"), operator.brings(&community, "supervisor"));
+    let chair = operator.brings(&community, "chair");
+    let supervisor = operator.brings(&community, "supervisor");
     let helper = chair.brings(&community, "member");
     let estate = Estate::new(server, &chair, &community, [&SEVEN[..5], &[]], 900);
     supervisor

@@ -24,7 +24,8 @@ fn enter_paper(estate: &Estate<'_>, list: &str, room: u32, more: &Value) -> Valu
 
 fn each_chosen_option_counts_the_owner_once(server: &Server) {
     let estate = Estate::new(server);
-    let (list, pass) = (publish_survey(&estate), estate.pass("3", 101, 101));
+    let list = publish_survey(&estate);
+    let pass = estate.pass("3", 101, 101);
     for (line, pointer) in [
         (json!({ "choices": [[0], [0, 1]] }), "/choices/1"),
         (json!({ "choices": [[0, 3]] }), "/answers"),

@@ -30,7 +30,8 @@ struct Scene<'s> {
 
 impl<'s> Scene<'s> {
     fn new(server: &'s Server) -> Self {
-        let (estate, operator) = (Estate::new(server), server.operator());
+        let estate = Estate::new(server);
+        let operator = server.operator();
         Self { supervisor: operator.brings(&estate.community, "supervisor"), estate, operator }
     }
 
@@ -152,7 +153,8 @@ fn accounts_stay_public_and_in_the_chain_whatever_is_done_to_their_entry(server:
         json!({ "kind": "accounts", "title": "公共收益", "period": { "from": from, "until": until }, "annexes": [file],
             "accounts": { "opening": balance, "income": 0, "spent": 0, "closing": balance } })
     };
-    let (whole, rest) = (50_000_000, 10_000_000);
+    let whole = 50_000_000;
+    let rest = 10_000_000;
     let spring = scene.post(&accounts("2025-01-01", "2025-03-31", whole)).ok(201);
     scene.take_entry_down(&spring["id"]).ok(200);
     let refused = scene.post(&accounts("2025-04-01", "2025-06-30", rest));
@@ -205,7 +207,8 @@ fn a_result_is_neither_taken_down_nor_corrected_nor_imitated(server: &Server) {
 
 fn the_notice_that_the_estates_place_has_changed_stays(server: &Server) {
     let scene = Scene::new(server);
-    let (chair, path) = (&scene.estate.chair, scene.estate.path(""));
+    let chair = &scene.estate.chair;
+    let path = scene.estate.path("");
     let path = path.trim_end_matches('/');
     chair.put(path, &chair.get(path).etag(), &json!({ "name": "湖光小区", "address": "湖光路1号", "rules": "beijing" })).ok(200);
     scene.take_entry_down(&scene.newest_entry()["id"]).problem(409, "result_stays");
@@ -240,7 +243,8 @@ fn a_meetings_votes_stay_and_the_committee_cannot_hide_who_is_on_it(server: &Ser
 
 fn a_lists_words_go_and_its_totals_stay(server: &Server) {
     let scene = Scene::new(server);
-    let (file, chair) = (scene.attach("方案"), &scene.estate.chair);
+    let file = scene.attach("方案");
+    let chair = &scene.estate.chair;
     let (list, id) = scene.publish(&merge(survey("司马该不该走"), &json!({ "text": ACCUSATION, "annexes": [file] })));
     let take_down = |person, scope: &str| scene.take_down(person, &json!({ "subject": "list", "id": id, "scope": scope }));
     let annex = format!("{list}/annexes/{}", text(&file["sha256"]));
@@ -251,11 +255,13 @@ fn a_lists_words_go_and_its_totals_stay(server: &Server) {
     nowhere("the list", &scene.public(&list).text, &HIDDEN[1..]);
 
     scene.close_survey(&list);
-    let (totals, result) = (scene.public(&list).ok(200)["totals"].clone(), scene.newest_entry());
+    let totals = scene.public(&list).ok(200)["totals"].clone();
+    let result = scene.newest_entry();
     assert!(text(&result["content"]["text"]).contains("正文在公布以后由小区工作人员（负责人）撤下"), "{result}");
     take_down(chair, "everything").problem(403, "take_down_needs_supervisor");
     take_down(&scene.operator, "everything").ok(200);
-    let (shown, entry) = (scene.public(&list).ok(200), format!("board/{}", text(&result["id"])));
+    let shown = scene.public(&list).ok(200);
+    let entry = format!("board/{}", text(&result["id"]));
     assert_eq!((&shown["totals"], text(&shown["taken_down"]["by"])), (&totals, "operator"));
     assert!(text(&scene.entry(&result["id"])["remainder"]["text"]).contains("“选项 1” 1 人、58.10 平方米"));
     for place in ["lists", "board", &entry, &format!("{entry}/frozen"), &format!("{entry}/print")] {
@@ -284,7 +290,8 @@ fn a_published_comment_is_taken_down_after_its_author_is_erased(server: &Server)
     let mut scene = Scene::new(server);
     let (list, id) = scene.publish(&json!({ "purpose": "comments", "title": "管理规约", "text": "第一条 不养犬" }));
     scene.estate.answer(&list, &scene.estate.pass("3", 201, 201), &json!({ "comment": { "text": accusation } })).ok(200);
-    let (answer, comments) = (scene.estate.path(&format!("{list}/comments/1/answer")), format!("{list}/comments"));
+    let answer = scene.estate.path(&format!("{list}/comments/1/answer"));
+    let comments = format!("{list}/comments");
     for reason in ["马上就改", "与草案无关"] {
         scene.estate.chair.post(&answer, &json!({ "adopted": false, "reason": reason })).ok(200);
     }
@@ -384,9 +391,11 @@ fn the_preview_of_an_entry_points_out_phone_numbers(server: &Server) {
 
 fn a_mistaken_take_down_is_undone_in_sight_of_the_owners(server: &Server) {
     let mut scene = Scene::new(server);
-    let (file, chair) = (scene.attach("明细"), &scene.estate.chair);
+    let file = scene.attach("明细");
+    let chair = &scene.estate.chair;
     let posted = scene.post(&json!({ "kind": "notice", "title": "清理楼道", "text": "周六清理。", "annexes": [file] })).ok(201);
-    let (id, path) = (&posted["id"], format!("board/{}", text(&posted["id"])));
+    let id = &posted["id"];
+    let path = format!("board/{}", text(&posted["id"]));
     let annex = format!("{path}/annexes/{}", text(&file["sha256"]));
     scene.take_down(chair, &json!({ "subject": "entry", "id": id, "scope": "files" })).ok(200);
     let of_files = scene.entry(id)["taken_down"].take();
@@ -420,7 +429,8 @@ fn a_mistaken_take_down_is_undone_in_sight_of_the_owners(server: &Server) {
 
 fn whoever_can_undo_a_take_down_is_told_so_and_reads_the_text_first(server: &Server) {
     let mut scene = Scene::new(server);
-    let (file, chair) = (scene.attach("明细"), &scene.estate.chair);
+    let file = scene.attach("明细");
+    let chair = &scene.estate.chair;
     let posted = scene.post(&json!({ "kind": "notice", "title": "清理楼道", "text": ACCUSATION, "annexes": [file] })).ok(201);
     let list_rows = |scene: &Scene<'_>| {
         let items = scene.supervisor.get(&scene.estate.path("take-downs")).ok(200)["items"].take();

@@ -125,7 +125,8 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let leader = operator.brings(&community, "chair");
-    let (helper, teller) = (leader.brings(&community, "member"), leader.brings(&community, "teller"));
+    let helper = leader.brings(&community, "member");
+    let teller = leader.brings(&community, "teller");
     leader.takes(&community, file(&[]).as_bytes());
     let terms = format!("/api/v1/communities/{community}/terms");
     let typed = json!({ "starts_on": "2026-01-31", "ends_on": "2031-01-31", "seats": 5, "members": [{ "name": "张三" }] });
@@ -152,7 +153,8 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
     let director = server.accepts(&links[0]);
     estate.hand_over(&leader).ok(204);
     assert_eq!([&leader, &helper, &teller, &director].map(|person| estate.has_access(person)), [false, false, true, true]);
-    let (wang, zhao) = (server.accepts(&links[1]), server.accepts(&links[2]));
+    let wang = server.accepts(&links[1]);
+    let zhao = server.accepts(&links[2]);
     estate.record(&wang, "resigned", "赵六").problem(403, "forbidden");
 
     // Another spelling unseats nobody. Without an ID number, somebody has to say which it is.
@@ -220,7 +222,8 @@ fn the_group_hands_over_and_the_members_change(server: &Server) {
 fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
-    let (leader, supervisor) = (operator.brings(&community, "chair"), operator.brings(&community, "supervisor"));
+    let leader = operator.brings(&community, "chair");
+    let supervisor = operator.brings(&community, "supervisor");
     let version = leader.takes(&community, roll(3).as_bytes())["id"].clone();
     let estate = Estate::new(server, &leader, &community, [&SEVEN[..5], &[]], 1000);
     let [director, deputy] = ["张三", "李四"].map(|name| server.accepts(&estate.invite(&leader, name)));
@@ -321,7 +324,8 @@ fn a_recall_runs_without_the_member_and_ends_the_seat(server: &Server) {
 fn major_matters_pause_for_the_renewal_and_end_with_the_term(server: &Server) {
     let operator = server.operator();
     let community = operator.founds_under("湖光小区", "shanghai");
-    let (chair, supervisor) = (operator.brings(&community, "chair"), operator.brings(&community, "supervisor"));
+    let chair = operator.brings(&community, "chair");
+    let supervisor = operator.brings(&community, "supervisor");
     let version = json!({ "roll_version": chair.takes(&community, file(&[]).as_bytes())["id"] });
     let estate = Estate::new(server, &chair, &community, [&SEVEN[..6], &[]], 20);
     let [first, second] = ["续聘", "再议续聘"].map(|title| {

@@ -21,7 +21,8 @@ fn save_evidence(estate: &Estate<'_>, authority: &StampAuthority, entry: &Value)
     let mut zip = zip::ZipArchive::new(Cursor::new(&bytes)).unwrap();
     let mut names = Vec::new();
     for index in 0..zip.len() {
-        let (mut file, mut content) = (zip.by_index(index).unwrap(), Vec::new());
+        let mut file = zip.by_index(index).unwrap();
+        let mut content = Vec::new();
         file.read_to_end(&mut content).unwrap();
         let name = String::from_utf8(file.name_raw().to_vec()).unwrap();
         if name.starts_with("stamps/") {

@@ -12,7 +12,8 @@ use crate::voting::casting::world::is_told_of;
 fn decide_everything(server: &Server) -> Vec<String> {
     server.wait_until(12);
     let election = Election::nominating(server);
-    let (chair, community) = (&election.chair, &election.community);
+    let chair = &election.chair;
+    let community = &election.community;
 
     election.accept(&election.nominates("101", &form()));
     let rejected = election.nominates("102", &form());

@@ -22,7 +22,8 @@ macro_rules! gateway_stories {
                 fn story(database: Option<Database>) {
                     let gateway = Gateway::new();
                     let server = Server::with_gateway(database, &gateway.url);
-                    let ($server, $gateway) = (&server, &gateway);
+                    let $server = &server;
+                    let $gateway = &gateway;
                     $body
                 }
 
@@ -261,7 +262,8 @@ gateway_stories! {
         let id = gateway.next().id();
         becomes(&chair, &community, "accepted");
         let body = json!({ "reports": [{ "id": id, "state": "failed" }] });
-        let (key, now) = (GatewayKey::of_the_demo(), server.now().as_second());
+        let key = GatewayKey::of_the_demo();
+        let now = server.now().as_second();
         let asked = |seconds: i64, name: &str, signature: &str| {
             let request = server.request("POST", "/api/v1/messages/reports").json(&body).header("Yepiao-Key", name);
             request.header("Yepiao-Timestamp", &seconds.to_string()).header("Yepiao-Signature", signature).send()

@@ -150,8 +150,8 @@ fn a_new_file_is_no_correction(server: &Server) {
 
 fn what_is_pasted_is_taken_without_what_nobody_sees(server: &Server) {
     let election = Election::nominating(server);
-    let (pasted, clean) =
-        ("\u{feff}第一章\t总则\r\n一家👨\u{200d}👩\u{b}电话\u{202d}199\u{202c}\n", "第一章 总则\n一家👨👩\n电话199");
+    let pasted = "\u{feff}第一章\t总则\r\n一家👨\u{200d}👩\u{b}电话\u{202d}199\u{202c}\n";
+    let clean = "第一章 总则\n一家👨👩\n电话199";
     let items = json!([{ "type": "committee", "title": "选举\t委员 ", "text": pasted, "scope": "whole", "seats": 5 }]);
     let etag = election.chair.get(&election.path()).etag();
     let poll = election

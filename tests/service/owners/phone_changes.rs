@@ -121,7 +121,8 @@ impl<'s> Estate<'s> {
     }
 
     fn count_notices(&self) -> usize {
-        let (mut count, mut query) = (0, "messages?limit=200".to_owned());
+        let mut count = 0;
+        let mut query = "messages?limit=200".to_owned();
         loop {
             let page = self.chair.get(&self.path(&query)).ok(200);
             count += page["items"].as_array().unwrap().iter().filter(|message| message["template"] == "phone_changed").count();

@@ -121,7 +121,8 @@ fn a_messy_file_becomes_a_version(server: &Server) {
 fn two_people_do_not_overwrite_one_another(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
-    let (chair, member) = (operator.brings(&community, "chair"), operator.brings(&community, "member"));
+    let chair = operator.brings(&community, "chair");
+    let member = operator.brings(&community, "member");
     let rows = [["1", "1", "101", "50", "张三", ""], ["1", "1", "102", "", "李四", LI], ["1", "1", "103", "60", "王五", WANG]];
     let import = chair.uploads(&community, csv(&rows).as_bytes());
     let etag = chair.get(&import).etag();
@@ -156,7 +157,8 @@ fn two_people_do_not_overwrite_one_another(server: &Server) {
     let etag = third.etag();
     let answers: Vec<u16> = std::thread::scope(|scope| {
         let both = [&chair, &member].map(|person| {
-            let (take, etag) = (&take, &etag);
+            let take = &take;
+            let etag = &etag;
             scope.spawn(move || take(person, etag).status)
         });
         both.into_iter().map(|taken| taken.join().unwrap()).collect()
@@ -239,7 +241,8 @@ fn a_version_shows_what_changed_and_nobody_s_number(server: &Server) {
 fn voters_that_overlap_are_looked_at_and_stay_two(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
-    let (chair, supervisor) = (operator.brings(&community, "chair"), operator.brings(&community, "supervisor"));
+    let chair = operator.brings(&community, "chair");
+    let supervisor = operator.brings(&community, "supervisor");
     let version = chair.takes(&community, OVERLAPPING.as_bytes());
     assert_eq!(version["without_parking"]["people"], 2);
     let path =
@@ -375,7 +378,8 @@ fn a_canvasser_sees_the_doors_and_no_more(server: &Server) {
 fn one_cause_is_one_decision_for_all_its_rows(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
-    let (chair, supervisor) = (operator.brings(&community, "chair"), operator.brings(&community, "supervisor"));
+    let chair = operator.brings(&community, "chair");
+    let supervisor = operator.brings(&community, "supervisor");
     let rooms: Vec<String> = (101..161).map(|room| room.to_string()).collect();
     let mut rows: Vec<[&str; 6]> = rooms.iter().map(|room| ["1", "1", room, "50", "张三", ""]).collect();
     rows.push(["1", "1", "201", "50", "空置", ""]);
@@ -384,7 +388,8 @@ fn one_cause_is_one_decision_for_all_its_rows(server: &Server) {
     let causes = || supervisor.get(&format!("{import}/causes")).ok(200);
     let found = causes();
     assert_eq!((&found["waiting"], found["causes"].as_array().unwrap().len()), (&json!(61), 2));
-    let (missing, empty) = (&found["causes"][0], &found["causes"][1]);
+    let missing = &found["causes"][0];
+    let empty = &found["causes"][1];
     assert_eq!(
         (&missing["code"], &missing["rows"], &missing["may_be_confirmed"]),
         (&json!("id_missing"), &json!(60), &json!(true))
@@ -603,7 +608,8 @@ fn one_flat_is_corrected_without_a_file(server: &Server) {
 fn a_row_is_shown_whole_to_those_who_decide_and_that_is_written_down(server: &Server) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
-    let (chair, supervisor) = (operator.brings(&community, "chair"), operator.brings(&community, "supervisor"));
+    let chair = operator.brings(&community, "chair");
+    let supervisor = operator.brings(&community, "supervisor");
     let import = chair.uploads(&community, csv(&[["1", "1", "101", "50", "张三丰", "990104194702218135"]]).as_bytes());
     let listed = supervisor.get(&format!("{import}/rows?state=waiting")).ok(200);
     let row = &listed["items"][0];

@@ -48,7 +48,8 @@ fn a_word_is_asked_once_for_a_community_and_can_be_taken_back(server: &Server) {
 
 fn parts_and_villas_keep_their_names_from_the_file_to_the_slip(server: &Server) {
     let poll = Announced::asking(server, PARTS, &json!([matter("是否选聘绿园物业")]));
-    let (chair, community) = (&poll.chair, format!("/api/v1/communities/{}", poll.community));
+    let chair = &poll.chair;
+    let community = format!("/api/v1/communities/{}", poll.community);
     // The roll of an announced poll is no longer public.
     let second =
         chair.post(&format!("{community}/polls"), &json!({ "title": "业主大会", "items": [matter("是否换电梯")] })).ok(201);

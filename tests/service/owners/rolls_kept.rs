@@ -22,8 +22,10 @@ fn number(n: u32) -> String {
 fn estate(flats: u32, more: u32) -> String {
     let mut text = String::from("楼栋,单元,房号,用途,专有面积,面积依据,权证号,权利人姓名,证件类型,证件号码,手机号\n");
     for n in 0..flats {
-        let (building, room) = (n / 60 + 1, format!("{}{:02}", 1 + n % 60 / 10, 1 + n % 10));
-        let (area, owner) = (40 + more + n % 90, n % (flats - flats / 10));
+        let building = n / 60 + 1;
+        let room = format!("{}{:02}", 1 + n % 60 / 10, 1 + n % 10);
+        let area = 40 + more + n % 90;
+        let owner = n % (flats - flats / 10);
         let given = ["明", "华", "建", "国", "玉", "兰", "军", "丽"][usize::try_from(owner % 8).unwrap()];
         text += &format!(
             "{building},1,{room},住宅,{area}.{:02},登记,证第{n}号,王{given},居民身份证,{},139{:08}\n",
@@ -112,7 +114,8 @@ fn a_change_of_keys_changes_no_digest(postgres: Option<Database>) {
     let import = chair.uploads(&community, OVERLAPPING.replace("990104194702218134,13904317788", ",").as_bytes());
     let fix = json!({ "line": 2, "action": "fix", "column": "id_number", "text": "990104194702218134" });
     chair.request("POST", &format!("{import}/decisions")).header("If-Match", "\"1\"").json(&fix).send().ok(201);
-    let (preview, voters) = (chair.get(&import).ok(200), chair.get(&format!("{path}/voters")).ok(200));
+    let preview = chair.get(&import).ok(200);
+    let voters = chair.get(&format!("{path}/voters")).ok(200);
 
     let throw_away = changes_the_key(&server);
     // Two accounts' phones and sign-ins; salt, two units, one contact; cells and decisions; one reason.

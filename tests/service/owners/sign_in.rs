@@ -155,7 +155,8 @@ fn a_number_that_was_swapped_back_a_sale_and_signing_out_end_a_sign_in(server: &
     estate.read_own_line(&sign_in(&sellers_phone, 102)).ok(200);
     assert_eq!(resume(&sellers_phone), json!({ "owners": [], "ended": [] }));
 
-    let (new_phone, everywhere) = (estate.open_browser(), json!({ "everywhere": true }));
+    let new_phone = estate.open_browser();
+    let everywhere = json!({ "everywhere": true });
     leave(&phone, &lost, &everywhere).problem(403, "owner_code_needed");
     leave(&new_phone, &sign_in(&new_phone, 103), &everywhere).ok(204);
     estate.read_own_line(&lost).problem(401, "owner_pass_ended");
@@ -208,7 +209,8 @@ fn an_initiators_cookie_opens_only_the_petition_of_that_browser(server: &Server)
     let (first, header) = estate.open_petition(101, "meeting");
     let (second, _) = estate.open_petition(101, "recall");
     assert!(header.contains(&format!("; Path={}; Max-Age={}; HttpOnly", estate.public("initiator"), 210 * DAY)), "{header}");
-    let (cookie, route) = (header.split(';').next().unwrap(), estate.public("initiator/resume"));
+    let cookie = header.split(';').next().unwrap();
+    let route = estate.public("initiator/resume");
     assert_eq!(server.get(&route).ok(200), json!({}));
     estate.read("initiator/petitions", cookie.split_once('=').unwrap().1).problem(401, "owner_pass_ended");
 

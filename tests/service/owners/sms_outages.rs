@@ -100,7 +100,8 @@ fn refused_codes_are_shown_until_a_test_message_goes_out(estate: &Estate<'_>, ga
 
 #[test]
 fn the_end_of_an_outage_withdraws_its_advice_and_is_posted() {
-    let (gateway, robot) = (Gateway::new(), Gateway::new());
+    let gateway = Gateway::new();
+    let robot = Gateway::new();
     let server =
         Server::of_the_program_with(None, &["--sms-url", &gateway.url, "--sms-templates", "4", "--alert-url", &robot.url]);
     let estate = Estate::new(&server);
@@ -137,7 +138,8 @@ fn late_reports_on_earlier_messages_are_no_outage(estate: &Estate<'_>, gateway: 
         estate.server.wait(60);
         ids
     };
-    let (earlier, later) = (send(0..11), send(11..26));
+    let earlier = send(0..11);
+    let later = send(11..26);
     // A carrier gives up on a phone that is switched off long after it has reported the others.
     for (ids, state) in [(later, "delivered"), (earlier, "failed")] {
         for id in &ids {

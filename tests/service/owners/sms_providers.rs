@@ -11,8 +11,8 @@ use crate::support::cluster::Database;
 use crate::support::election::{Election, form, id_number, roll};
 use crate::support::gateway::Gateway;
 use crate::support::server::{PASSWORD, Person, Said, Server, program};
-use crate::support::sqlite::connect_sqlite;
 use crate::support::sms_mock::{SmsMock, add_keys};
+use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::{Job, wait_for, wait_for_round, wait_for_some};
 use crate::voting::casting::organiser::of_room;
 use crate::voting::casting::remote::{asks, by_day, sends};
@@ -60,7 +60,8 @@ pub(super) fn count_rows(server: &Server, rows: &str) -> i64 {
         #[diesel(sql_type = diesel::sql_types::BigInt)]
         count: i64,
     }
-    let (query, url) = (diesel::sql_query(format!("SELECT count(*) AS count FROM {rows}")), server.database());
+    let query = diesel::sql_query(format!("SELECT count(*) AS count FROM {rows}"));
+    let url = server.database();
     let counted: Counted = match url.strip_prefix("sqlite:") {
         Some(path) => query.get_result(&mut connect_sqlite(path)).unwrap(),
         None => query.get_result(&mut PgConnection::establish(url).unwrap()).unwrap(),
@@ -93,7 +94,8 @@ impl Stage {
 
     /// Runs a command with the service's settings and clock.
     fn run(&self, command: &[&str], input: &str) -> Said {
-        let (secrets, now) = (self.server.folder().join("secrets.toml"), self.server.now().to_string());
+        let secrets = self.server.folder().join("secrets.toml");
+        let now = self.server.now().to_string();
         let place = ["--database", self.server.database(), "--secrets-file", secrets.to_str().unwrap()];
         let options: Vec<&str> = self.options.iter().map(String::as_str).collect();
         run_with_input(&[command, &place, &["--test-clock", "--test-clock-from", &now], &options].concat(), input)
@@ -257,7 +259,8 @@ fn check_errors(provider: &str, errors: &[(&str, Effect)]) {
     for (code, effect) in errors {
         stage.mock.script(&json!({ "send": [code] }));
         let message = desk.try_once();
-        let (state, pause) = (json!([message["state"], message["failures"], message["because"]]), desk.pause_of(&message));
+        let state = json!([message["state"], message["failures"], message["because"]]);
+        let pause = desk.pause_of(&message);
         match effect {
             Effect::Refused => assert_eq!(state, json!(["failed", 0, "refused"]), "{code}"),
             Effect::Waits(seconds, failures) => {
@@ -562,7 +565,8 @@ fn keys_that_may_not_ask_say_nothing_against_the_templates() {
 #[ignore = "needs the SMS providers' SDKs"]
 fn a_signature_that_has_lapsed_with_a_carrier_is_found_when_a_poll_is_announced() {
     let stage = Stage::new("aliyun", None);
-    let (server, operator) = (&stage.server, stage.server.operator());
+    let server = &stage.server;
+    let operator = stage.server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
     let version = chair.takes(&community, roll().as_bytes())["id"].clone();
@@ -611,7 +615,8 @@ fn the_registered_sets_of_templates_go_through_a_provider_too() {
             other => other.to_owned(),
         };
         let stage = Stage { options: stage.options.iter().map(replace).collect(), ..stage };
-        let (said, sent) = (stage.send_test().ok(), stage.mock.messages());
+        let said = stage.send_test().ok();
+        let sent = stage.mock.messages();
         assert_eq!(sent[0]["template"], "SMS_7");
         assert!(said.trim().ends_with(sent[0]["values"]["code"].as_str().unwrap()), "{said}");
     }
@@ -644,7 +649,10 @@ fn a_change_of_the_vaults_key_keeps_the_providers_keys_and_the_numbers_that_wait
 fn a_wrong_setting_is_explained_in_both_languages() {
     let folder = tempfile::tempdir().unwrap();
     let path = |name: &str| folder.path().join(name).to_str().unwrap().to_owned();
-    let (test, real, keyless, database) = (path("test"), path("real"), path("keyless"), format!("sqlite:{}", path("db")));
+    let test = path("test");
+    let real = path("real");
+    let keyless = path("keyless");
+    let database = format!("sqlite:{}", path("db"));
     program(&["secrets", "--test", "--out", &test]).ok();
     for file in [&real, &keyless] {
         program(&["secrets", "--out", file]).ok();

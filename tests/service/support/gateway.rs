@@ -138,7 +138,8 @@ impl Gateway {
         // Ends with the test's process.
         std::thread::spawn(move || {
             for stream in listener.incoming() {
-                let (script, tell) = (script.clone(), tell.clone());
+                let script = script.clone();
+                let tell = tell.clone();
                 std::thread::spawn(move || take(stream.unwrap(), &script, &tell));
             }
         });

@@ -39,7 +39,8 @@ impl<'s> Browser<'s> {
 
     /// Enters the code that comes to `phone`. If the phone has had one before, a minute passes.
     pub(crate) fn enter_code(&self, unit: &Value, name: &str, phone: &str, remember: bool) -> Answer {
-        let (owner, proof) = (json!({ "unit": unit, "name": name }), json!({ "unit": unit, "name": name, "remember": remember }));
+        let owner = json!({ "unit": unit, "name": name });
+        let proof = json!({ "unit": unit, "name": name, "remember": remember });
         let proof = with_code(self.server, &self.path("code"), &owner, phone, proof);
         self.send(self.request("POST", "pass").json(&proof))
     }

@@ -141,7 +141,8 @@ impl Request<'_> {
             self = self.header("Connection", "close");
         }
         let method = minreq::Method::Custom(self.method);
-        let mut request = minreq::Request::new(method, format!("{}{}", self.server.url, self.path)).with_timeout(HANG_LIMIT.as_secs());
+        let mut request =
+            minreq::Request::new(method, format!("{}{}", self.server.url, self.path)).with_timeout(HANG_LIMIT.as_secs());
         for (name, value) in self.headers {
             request = request.with_header(name, value);
         }
@@ -274,7 +275,17 @@ impl Server {
             None => create_sqlite_database(folder.path()),
         };
         let (runs, url) = run(&database, &secrets, &more, 0);
-        Self { runs, url, database, people: AtomicU32::new(0), skipped: AtomicU32::new(0), asked: Mutex::default(), folder: Some(folder), more, postgres }
+        Self {
+            runs,
+            url,
+            database,
+            people: AtomicU32::new(0),
+            skipped: AtomicU32::new(0),
+            asked: Mutex::default(),
+            folder: Some(folder),
+            more,
+            postgres,
+        }
     }
 
     /// The largest memory that the program has used, in MiB, since this was asked for the last time.
@@ -311,8 +322,19 @@ impl Server {
     pub(crate) fn program_beside(&self) -> Self {
         let skipped = self.skipped.load(Ordering::Relaxed);
         let (runs, url) = run(&self.database, &self.folder().join("secrets.toml"), &self.more, skipped);
-        let (database, more) = (self.database.clone(), self.more.clone());
-        Self { runs, url, database, people: AtomicU32::new(1000), skipped: skipped.into(), asked: Mutex::default(), folder: None, more, postgres: None }
+        let database = self.database.clone();
+        let more = self.more.clone();
+        Self {
+            runs,
+            url,
+            database,
+            people: AtomicU32::new(1000),
+            skipped: skipped.into(),
+            asked: Mutex::default(),
+            folder: None,
+            more,
+            postgres: None,
+        }
     }
 
     /// Ends the program at once, as a power cut would.

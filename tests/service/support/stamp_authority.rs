@@ -53,12 +53,14 @@ fn run(folder: &Path, script: &str) -> Output {
 
 impl StampAuthority {
     pub(crate) fn new() -> Self {
-        let (folder, state) = (Arc::new(tempfile::tempdir().unwrap()), Arc::<Mutex<State>>::default());
+        let folder = Arc::new(tempfile::tempdir().unwrap());
+        let state = Arc::<Mutex<State>>::default();
         let made = run(folder.path(), SET_UP);
         assert!(made.status.success(), "{made:?}");
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let url = format!("http://{}/tsa?key=customer-key", listener.local_addr().unwrap());
-        let (weak_folder, shared_state) = (Arc::downgrade(&folder), state.clone());
+        let weak_folder = Arc::downgrade(&folder);
+        let shared_state = state.clone();
         std::thread::spawn(move || {
             for stream in listener.incoming().flatten() {
                 let Some(folder) = weak_folder.upgrade() else { return };

@@ -34,7 +34,8 @@ fn count_alerts(server: &Server) -> usize {
 }
 
 fn a_finding_is_posted_once_a_day(postgres: Option<Database>) {
-    let (robot, folder) = (Gateway::new(), tempfile::tempdir().unwrap());
+    let robot = Gateway::new();
+    let folder = tempfile::tempdir().unwrap();
     let server =
         Server::of_the_program_with(postgres, &["--alert-url", &robot.url, "--backup-dir", folder.path().to_str().unwrap()]);
     server.operator();
@@ -69,7 +70,8 @@ fn a_finding_is_posted_once_a_day_postgres() {
 
 #[test]
 fn operators_get_an_sms_and_a_webhook_that_failed_is_shown_and_tried_again() {
-    let (robot, folder) = (Gateway::new(), tempfile::tempdir().unwrap());
+    let robot = Gateway::new();
+    let folder = tempfile::tempdir().unwrap();
     let settings = ["--alert-url", &robot.url, "--backup-dir", folder.path().to_str().unwrap(), "--sms-templates", "4"];
     let server = Server::of_the_program_with(None, &settings);
     let operator = server.operator();
@@ -107,7 +109,9 @@ fn a_robot_gets_its_own_format_and_its_refusal_inside_status_200_is_noticed() {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let url = format!("http://{}/{path}", listener.local_addr().unwrap());
         let robot = std::thread::spawn(move || {
-            let (mut stream, mut request, mut piece) = (listener.accept().unwrap().0, Vec::new(), [0; 4096]);
+            let mut stream = listener.accept().unwrap().0;
+            let mut request = Vec::new();
+            let mut piece = [0; 4096];
             while request.iter().filter(|byte| **byte == b'}').count() < 2 {
                 let length = stream.read(&mut piece).unwrap();
                 assert!(length > 0);
@@ -128,7 +132,8 @@ fn a_robot_gets_its_own_format_and_its_refusal_inside_status_200_is_noticed() {
 
 #[test]
 fn an_empty_database_beside_backups_is_not_ready_and_is_reported() {
-    let (robot, folder) = (Gateway::new(), tempfile::tempdir().unwrap());
+    let robot = Gateway::new();
+    let folder = tempfile::tempdir().unwrap();
     let server = Server::of_the_program_with(None, &["--alert-url", &robot.url, "--backup-dir", folder.path().to_str().unwrap()]);
     server.get("/health/ready").ok(200);
     server.operator();
@@ -168,15 +173,18 @@ fn the_rules_name_only_metrics_that_exist_and_healthy_checks_are_not_logged() {
 #[test]
 fn a_backup_that_cannot_fit_writes_nothing() {
     let disk = tempfile::tempdir().unwrap();
-    let (path, folder) = (disk.path().join("yepiao.db"), disk.path().join("backups"));
+    let path = disk.path().join("yepiao.db");
+    let folder = disk.path().join("backups");
     let database = format!("sqlite:{}", path.display());
     program(&["migrate", "--database", &database]).ok();
     fs::create_dir(&folder).unwrap();
     rotate(&database, &folder, "1", &folder).ok();
     // A sparse file makes the database larger than its disk. SQLite's header has the size of a page at 16, and their number at 28.
-    let (file, mut page_size) = (fs::File::options().read(true).write(true).open(&path).unwrap(), [0; 2]);
+    let file = fs::File::options().read(true).write(true).open(&path).unwrap();
+    let mut page_size = [0; 2];
     file.read_exact_at(&mut page_size, 16).unwrap();
-    let (stats, page_size) = (rustix::fs::statvfs(&folder).unwrap(), u64::from(u16::from_be_bytes(page_size)));
+    let stats = rustix::fs::statvfs(&folder).unwrap();
+    let page_size = u64::from(u16::from_be_bytes(page_size));
     let page_count = stats.f_blocks * stats.f_frsize / page_size + 1000;
     file.write_all_at(&u32::try_from(page_count).unwrap().to_be_bytes(), 28).unwrap();
     file.set_len(page_count * page_size).unwrap();

@@ -50,7 +50,8 @@ fn new_backup(said: &Said) -> PathBuf {
 #[test]
 fn only_its_own_oldest_backups_are_deleted_and_only_after_a_good_one() {
     let disk = tempfile::tempdir().unwrap();
-    let (file, folder) = (disk.path().join("yepiao.db"), disk.path().join("backups"));
+    let file = disk.path().join("yepiao.db");
+    let folder = disk.path().join("backups");
     let database = format!("sqlite:{}", file.display());
     program(&["migrate", "--database", &database]).ok();
     let rotate = |keep: &str| rotate(&database, &folder, keep, disk.path());
@@ -98,7 +99,8 @@ fn only_its_own_oldest_backups_are_deleted_and_only_after_a_good_one() {
 
 #[test]
 fn a_database_that_took_the_place_of_a_lost_one_pushes_out_no_backup() {
-    let (disk, folder) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+    let disk = tempfile::tempdir().unwrap();
+    let folder = tempfile::tempdir().unwrap();
     let secrets = disk.path().join("secrets.toml");
     program(&["secrets", "--test", "--out", secrets.to_str().unwrap()]).ok();
     let [lost, new, restored] = ["lost", "new", "restored"].map(|name| format!("sqlite:{}/{name}.db", disk.path().display()));
@@ -134,7 +136,8 @@ fn a_database_that_took_the_place_of_a_lost_one_pushes_out_no_backup() {
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn postgres_is_dumped_and_a_dump_that_was_cut_short_replaces_nothing() {
-    let (database, elsewhere) = (Database::migrated(), Database::new());
+    let database = Database::migrated();
+    let elsewhere = Database::new();
     let tools = find_dump_tools().expect("pg_dump");
     let [folder, broken_tools] = [(); 2].map(|()| tempfile::tempdir().unwrap());
     let rotate = |tools: &Path| rotate(database.url(), folder.path(), "1", tools);
@@ -156,7 +159,8 @@ fn postgres_is_dumped_and_a_dump_that_was_cut_short_replaces_nothing() {
 #[test]
 fn the_doctor_fails_without_a_backup_of_the_last_two_days() {
     let disk = tempfile::tempdir().unwrap();
-    let (secrets, folder) = (disk.path().join("secrets.toml"), disk.path().join("backups"));
+    let secrets = disk.path().join("secrets.toml");
+    let folder = disk.path().join("backups");
     let database = format!("sqlite:{}", disk.path().join("yepiao.db").display());
     program(&["secrets", "--test", "--out", secrets.to_str().unwrap()]).ok();
     program(&["migrate", "--database", &database]).ok();

@@ -128,7 +128,8 @@ fn one_address_gets_thirty_codes_an_hour_to_typed_numbers(server: &Server) {
 fn only_what_is_sent_counts_and_petitions_are_only_in_the_total(server: &Server) {
     server.wait_until(9);
     let operator = server.operator();
-    let (community, other) = (operator.founds("湖光小区"), operator.founds("南湖小区"));
+    let community = operator.founds("湖光小区");
+    let other = operator.founds("南湖小区");
     let chair = operator.brings(&community, "chair");
     // Two codes to typed numbers.
     set_limit(&operator, "sms_per_estate", None, Some(400));
@@ -164,7 +165,8 @@ fn only_what_is_sent_counts_and_petitions_are_only_in_the_total(server: &Server)
 fn an_estate_sends_five_test_messages_an_hour(server: &Server) {
     server.wait_until(9);
     let operator = server.operator();
-    let (community, other) = (operator.founds("湖光小区"), operator.founds("南湖小区"));
+    let community = operator.founds("湖光小区");
+    let other = operator.founds("南湖小区");
     let chair = operator.brings(&community, "chair");
     for _ in 0..5 {
         send_trial(&chair, &community).ok(202);
@@ -177,7 +179,8 @@ fn an_estate_sends_five_test_messages_an_hour(server: &Server) {
 
 fn voting_keeps_its_share_and_a_spent_one_shows_nobody_on_the_roll(server: &Server) {
     let (open, operator) = open_poll(server, 8);
-    let (chair, community) = (&open.poll.chair, open.poll.community.as_str());
+    let chair = &open.poll.chair;
+    let community = open.poll.community.as_str();
     // Three voting codes, three notices, one other code, and one message of a petition.
     set_limit(&operator, "sms_per_estate", Some(community), Some(10));
     for _ in 0..5 {
@@ -185,7 +188,8 @@ fn voting_keeps_its_share_and_a_spent_one_shows_nobody_on_the_roll(server: &Serv
     }
     let ask = |route: &str, person: (&str, &str)| ask_by_name(server, community, route, person).status;
     ask("owner/code", ("101", "业主甲"));
-    let (known, unknown) = (ask("owner/code", ("102", "业主丙")), ask("owner/code", ("102", "业主某")));
+    let known = ask("owner/code", ("102", "业主丙"));
+    let unknown = ask("owner/code", ("102", "业主某"));
     assert!(known == unknown && known < 300, "{known} {unknown}");
     // What staff and visitors have spent is not the petitions'.
     ask("petition-code", ("103", "业主戊"));
@@ -267,7 +271,8 @@ fn options_set_the_limits_and_the_operator_goes_before_them() {
 
 fn an_estate_stores_up_to_its_quota_which_the_operator_can_raise(server: &Server) {
     let operator = server.operator();
-    let (community, other) = (operator.founds("湖光小区"), operator.founds("南湖小区"));
+    let community = operator.founds("湖光小区");
+    let other = operator.founds("南湖小区");
     let chair = operator.brings(&community, "chair");
     let stored = || estate_usage(&operator, &community)["stored_bytes"].as_u64().unwrap();
     set_limit(&operator, "estate_mib", None, Some(1));
@@ -320,7 +325,8 @@ fn photos_and_signatures_at_the_door_pass_the_budget(server: &Server) {
         body[field] = value;
         chair.post(&format!("{}/visits", open.poll.path), &body)
     };
-    let (picture, stored_before) = (json!(STANDARD.encode(photo(40, 30))), stored());
+    let picture = json!(STANDARD.encode(photo(40, 30)));
+    let stored_before = stored();
     set_limit(&operator, "database_mib", None, Some(1));
     visit("photo", picture.clone()).problem(507, "disk_full");
     visit("recipient", json!({ "signed_stub": false, "signature": "M17 23L405 211" })).problem(507, "disk_full");
@@ -367,7 +373,8 @@ fn the_rolls_that_were_stored_before_they_counted_are_added_to_their_estates(ser
 
 fn a_phone_gets_seven_codes_a_day_without_a_slip_even_if_each_is_entered(server: &Server) {
     let open = Open::new(server, 2);
-    let (community, phone) = (&open.poll.community, "13804310000");
+    let community = &open.poll.community;
+    let phone = "13804310000";
     for number in 0..8 {
         let challenge = ask_by_name(server, community, "owner/code", ("101", "业主甲")).ok(202)["challenge"].take();
         if number < 7 {
@@ -397,7 +404,8 @@ fn fill_and_vote(open: &Open<'_>, operator: &Person<'_>, bytes: usize) {
     assert!(find_bad(operator, "room for files").is_some());
 
     let reserved = || operator.get(USAGE).ok(200)["reserved_bytes"].as_u64().unwrap();
-    let (reserved_before, teller) = (reserved(), open.poll.appoints("teller"));
+    let reserved_before = reserved();
+    let teller = open.poll.appoints("teller");
     for voter in &open.voters {
         open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
     }

@@ -79,7 +79,9 @@ fn a_power_cut_takes_back_nothing(postgres: Option<Database>) {
     let mut acknowledged: Vec<String> = std::thread::scope(|scope| {
         for _ in 0..3 {
             let tell = tell.clone();
-            let (chair, community, stop) = (&chair, &community, &stop);
+            let chair = &chair;
+            let community = &community;
+            let stop = &stop;
             scope.spawn(move || busy(chair, community, stop, &tell));
         }
         let first = told.iter().take(60).collect();
@@ -146,7 +148,8 @@ fn a_copy_of_a_busy_database_is_whole_and_a_restored_one_is_marked() {
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn a_dump_of_a_busy_postgres_is_whole_and_a_restored_one_is_marked() {
-    let (database, elsewhere) = (Database::new(), Database::new());
+    let database = Database::new();
+    let elsewhere = Database::new();
     let server = Server::of_the_program(Some(database));
     let operator = server.operator();
     let community = operator.founds("湖光小区");
@@ -323,7 +326,8 @@ fn a_key_is_changed(postgres: Option<Database>) {
     let operator = server.operator();
     let community = operator.founds("湖光小区");
     let chair = operator.brings(&community, "chair");
-    let (login, contact) = (chair.login.clone(), format!("/api/v1/communities/{community}/staff/{}/contact", chair.id));
+    let login = chair.login.clone();
+    let contact = format!("/api/v1/communities/{community}/staff/{}/contact", chair.id);
     let throw_away = changes_the_key(&server);
     assert_eq!(reseal(&server), "sealed again: 4\n", "two phones, and the origins of two sign-ins");
     assert_eq!(reseal(&server), "sealed again: 0\n");

@@ -88,8 +88,10 @@ fn other_secrets_are_refused_postgres() {
 fn a_service_starts_without_an_old_key_and_names_it_until_it_is_back() {
     let server = Server::of_the_program(None);
     let operator = server.operator();
-    let (community, login) = (operator.founds("湖光小区"), operator.login);
-    let ((name, _), file) = (read_key(&server, "secrets.toml", "vault"), server.folder().join("secrets.toml"));
+    let community = operator.founds("湖光小区");
+    let login = operator.login;
+    let (name, _) = read_key(&server, "secrets.toml", "vault");
+    let file = server.folder().join("secrets.toml");
     let throw_away = changes_the_key(&server);
     let both = fs::read_to_string(&file).unwrap();
     throw_away();
@@ -122,7 +124,8 @@ fn a_changed_lookup_key_is_named() {
     let server = Server::of_the_program(None);
     let login = server.operator().login;
     Estate::new(&server);
-    let (file, other) = (server.folder().join("secrets.toml"), server.folder().join("other.toml"));
+    let file = server.folder().join("secrets.toml");
+    let other = server.folder().join("other.toml");
     program(&["secrets", "--test", "--out", other.to_str().unwrap()]).ok();
     let [(_, own_key), (_, other_key)] = ["secrets.toml", "other.toml"].map(|file| read_key(&server, file, "lookup"));
     fs::write(&file, fs::read_to_string(&file).unwrap().replace(&own_key, &other_key)).unwrap();

@@ -35,7 +35,8 @@ impl Machine {
 
     /// The doctor's exit code and words.
     fn doctor(&self, more: &[&str]) -> (Option<i32>, String) {
-        let (database, secrets) = (self.database(), self.file("secrets.toml"));
+        let database = self.database();
+        let secrets = self.file("secrets.toml");
         let all = [&["doctor", "--database", &database, "--secrets-file", secrets.to_str().unwrap()], more].concat();
         let said = program(&all);
         (said.code, said.out)

@@ -42,7 +42,8 @@ fn a_poll_moves_in_the_middle_of_its_voting() {
     let source = server.database().to_owned();
     let open = Open::new(&server, 4);
     let cast = |open: &Open<'_>, voter: usize| {
-        let (witness, voter) = (open.poll.chair.brings(&open.poll.community, "teller"), &open.voters[voter]);
+        let witness = open.poll.chair.brings(&open.poll.community, "teller");
+        let voter = &open.voters[voter];
         open.promise(&open.cast(&open.token(&witness, voter), &open.ballot(voter, 0, 1), None).ok(201))
     };
     let mut receipts = vec![cast(&open, 0), cast(&open, 1)];

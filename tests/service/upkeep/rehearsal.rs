@@ -82,7 +82,9 @@ pub(crate) fn tables(database: &str, statement: &str) -> BTreeMap<String, i64> {
         }};
     }
     match database.strip_prefix("sqlite:") {
-        Some(path) => counted!(connect_sqlite(path), "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'"),
+        Some(path) => {
+            counted!(connect_sqlite(path), "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'")
+        }
         None => counted!(
             diesel::PgConnection::establish(database).unwrap(),
             "SELECT tablename::text AS name FROM pg_tables WHERE schemaname = current_schema()"
@@ -143,7 +145,8 @@ fn a_rehearsal_has_the_flats_and_nobody_of_the_real_estate(server: &Server) {
     let copied = chair.get(&format!("{own}/roll/versions")).ok(200)["items"][0].clone();
     let voters =
         |at: &str, version: &Value| chair.get(&format!("{at}/roll/versions/{}/voters", version["id"].as_str().unwrap())).ok(200);
-    let (mut real, mut made_up) = (voters(&stage.community, &version), voters(&own, &copied));
+    let mut real = voters(&stage.community, &version);
+    let mut made_up = voters(&own, &copied);
     let names =
         |list: &mut Value| list["items"].as_array_mut().unwrap().iter_mut().map(|voter| voter["name"].take()).collect::<Vec<_>>();
     assert_eq!(names(&mut real)[..2], ["张**", "李**"]);

@@ -23,14 +23,16 @@ fn take_numbers(server: &Server, community: &str, chair: &str) -> [u64; 2] {
 fn a_restore_names_what_may_be_lost_and_gives_no_number_twice() {
     let server = Server::of_the_program(None);
     // By the service's clock, because the audit log's latest time is where the lost hours begin.
-    let (secrets, now) = (server.folder().join("secrets.toml"), server.now().to_string());
+    let secrets = server.folder().join("secrets.toml");
+    let now = server.now().to_string();
     let place =
         ["--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--test-clock", "--test-clock-from", &now];
     let link = program(&[&["admin", "invite", "--role", "operator"], &place[..]].concat()).ok();
     let operator = server.accepts(link.trim().split_once('#').unwrap().1);
     let community = operator.founds("湖光小区");
     let [chair, supervisor] = ["chair", "supervisor"].map(|role| operator.brings(&community, role).login);
-    let (operator, public) = (operator.login, format!("/api/v1/public/communities/{community}"));
+    let operator = operator.login;
+    let public = format!("/api/v1/public/communities/{community}");
     assert_eq!(take_numbers(&server, &community, &chair), [1, 1]);
     assert!(server.get(&public).ok(200).get("lost_periods").is_none());
     let backup = server.folder().join("backup.db");

@@ -46,7 +46,8 @@ fn wait_for_timer<'s>(server: &'s Server, chair: &mut Person<'s>, community: &st
 /// A poll in which one of four has voted, cancelled just now.
 fn cancelled(server: &Server) -> Open<'_> {
     let open = Open::new(server, 4);
-    let (chair, voter) = (&open.poll.chair, &open.voters[0]);
+    let chair = &open.poll.chair;
+    let voter = &open.voters[0];
     let token = open.token(&open.poll.appoints("teller"), voter);
     open.cast(&token, &open.ballot(voter, 0, 1), None).ok(201);
     let cancel =
@@ -77,7 +78,8 @@ fn after_30_days_the_record_is_for_staff_and_owners(server: &Server) {
     assert!(server.get(&open.path("log/entries")).text.contains(&credential));
 
     wait_days(server, &mut open.poll.chair, 1);
-    let (chair, community) = (&open.poll.chair, &open.poll.community);
+    let chair = &open.poll.chair;
+    let community = &open.poll.community;
     let outsiders = [operator, stranger].map(|person| server.signs_in(&person.login, PASSWORD));
     for file in FILES.map(|file| open.path(file)) {
         server.request("GET", &file).header("Range", "bytes=0-9").send().problem(410, "record_not_public");
@@ -130,7 +132,8 @@ fn after_30_days_the_record_is_for_staff_and_owners(server: &Server) {
 
     // A token from the hour before an upgrade lasts its hour.
     let units = chair.get(&format!("/api/v1/communities/{community}/roll/units")).ok(200);
-    let (unit, until) = (units["items"][0]["id"].as_str().unwrap(), server.now().as_millisecond() + 3_000_000);
+    let unit = units["items"][0]["id"].as_str().unwrap();
+    let until = server.now().as_millisecond() + 3_000_000;
     let released = write_released_token(&open.poll.poll, unit, until);
     assert_eq!(download(&released).bytes, record);
     download(&write_released_token("another", unit, until)).problem(410, "record_not_public");
@@ -141,7 +144,8 @@ fn after_30_days_the_record_is_for_staff_and_owners(server: &Server) {
 
 fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Server) {
     let open = cancelled(server);
-    let (community, record) = (open.poll.community.clone(), open.path("record"));
+    let community = open.poll.community.clone();
+    let record = open.path("record");
     let mut chair = server.signs_in(&open.poll.chair.login, PASSWORD);
     let at = |rest: &str| format!("/api/v1/communities/{community}/{rest}");
     // The flat of the third owner is sold twice. A poll that goes on uses the second version.
@@ -159,7 +163,8 @@ fn erasure_is_announced_held_by_a_dispute_and_leaves_what_is_in_use(server: &Ser
         chair.takes(&community, lines.join("\n").as_bytes())["id"].as_str().unwrap().to_owned()
     };
     let first = chair.get(&at("roll/versions")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
-    let (second, newest) = (sold("买家一", "13904310001"), sold("买家二", "13904310002"));
+    let second = sold("买家一", "13904310001");
+    let newest = sold("买家二", "13904310002");
     let running =
         chair.post(&at("polls"), &json!({ "title": "再次表决", "items": [crate::voting::polls::matter("换物业")] })).ok(201);
     let publish = chair.request("POST", &at(&format!("polls/{}/publish-roll", running["id"].as_str().unwrap())));

@@ -81,7 +81,8 @@ fn the_plain_program_sets_a_server_up_and_keeps_what_others_wrote() {
     assert!(read(root, SITE).contains("https://vote.example.cn {\n") && !read(root, SITE).contains("\ttls"));
 
     // Run again, it changes only what it is told.
-    let (settings, secrets) = (format!("{settings}# mine\nYEPIAO_RATE_ADDRESS=99\n"), read(root, SECRETS));
+    let settings = format!("{settings}# mine\nYEPIAO_RATE_ADDRESS=99\n");
+    let secrets = read(root, SECRETS);
     write(root, SETTINGS, &settings);
     let (code, said) = set_up(root, &["--sms-keys-file", "-"], "second-id\nsecond-secret");
     assert_eq!((code, read(root, SETTINGS), read(root, SECRETS)), (0, settings, secrets.replace("first-", "second-")), "{said}");

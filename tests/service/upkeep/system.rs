@@ -32,13 +32,15 @@ fn the_page_shows_what_the_doctor_finds_and_says_what_to_do() {
     let findings = report["findings"].as_array().unwrap();
     assert_eq!(format!("yepiao {}\n", report["version"].as_str().unwrap()), program(&["--version"]).ok());
 
-    let (secrets, now) = (server.folder().join("secrets.toml"), server.now().to_string());
+    let secrets = server.folder().join("secrets.toml");
+    let now = server.now().to_string();
     let command = ["doctor", "--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--online"];
     let settings = ["--public-url", "https://vote.example.cn", "--test-clock", "--test-clock-from", &now];
     let printed = program(&[&command[..], &settings, &backup_dir].concat()).out;
     assert_eq!(printed.lines().count(), findings.len(), "{printed}");
     for (line, finding) in printed.lines().zip(findings) {
-        let (level, subject) = (finding["level"].as_str().unwrap(), finding["subject"]["en"].as_str().unwrap());
+        let level = finding["level"].as_str().unwrap();
+        let subject = finding["subject"]["en"].as_str().unwrap();
         assert!(line.to_lowercase().starts_with(&format!("{level:4}  {}: ", subject.to_lowercase())), "{line}: {finding}");
         assert_eq!(finding["advice"]["zh"].as_str().is_some_and(|advice| !advice.is_ascii()), level != "good", "{finding}");
     }
@@ -53,7 +55,8 @@ fn the_page_shows_what_the_doctor_finds_and_says_what_to_do() {
     server.wait(301);
     assert_eq!(backups(""), "bad", "an answer is reused for five minutes");
 
-    let (report, time) = (operator.get(&format!("{CHECKS}?fresh=true")).ok(200), jiff::tz::offset(8).to_datetime(server.now()));
+    let report = operator.get(&format!("{CHECKS}?fresh=true")).ok(200);
+    let time = jiff::tz::offset(8).to_datetime(server.now());
     let clock = find(&report, "clock")["state"]["zh"].as_str().unwrap();
     assert!(
         clock.starts_with(&format!("北京时间 {}年{}月{}日 {:02}:", time.year(), time.month(), time.day(), time.hour())),
@@ -64,12 +67,14 @@ fn the_page_shows_what_the_doctor_finds_and_says_what_to_do() {
 #[test]
 fn only_the_last_link_for_the_first_operator_works() {
     let server = Server::of_the_program(None);
-    let (secrets, now) = (server.folder().join("secrets.toml"), server.now().to_string());
+    let secrets = server.folder().join("secrets.toml");
+    let now = server.now().to_string();
     let place =
         ["--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--test-clock", "--test-clock-from", &now];
     let invite = || program(&[&["admin", "invite", "--role", "operator", "--first"], &place[..]].concat()).ok();
     let secret_of = |link: &str| link.trim().split_once('#').unwrap().1.to_owned();
-    let (earlier, last) = (invite(), invite());
+    let earlier = invite();
+    let last = invite();
     let body =
         json!({ "secret": secret_of(&earlier), "login": "early", "name": "王工", "phone": "13804312345", "password": PASSWORD });
     server.post("/api/v1/invitations/accept", &body).problem(410, "invitation_worthless");
@@ -119,7 +124,8 @@ fn the_certificate_is_checked_as_a_browser_would_but_only_when_asked() {
         let printed = program(&[&command[..], &["--test-clock", "--test-clock-from", &time], more].concat()).out;
         printed.lines().find(|line| line.contains("  certificate: ")).unwrap().to_owned()
     };
-    let (site, trusting) = (format!("https://localhost:{port}"), ["--online", "--https-ca-file", &authority]);
+    let site = format!("https://localhost:{port}");
+    let trusting = ["--online", "--https-ca-file", &authority];
     for (line, beginning) in [
         (check(&site, 0, &trusting), "good  certificate: trusted, 89 days left"),
         (check(&site, 75, &trusting), "NOTE  certificate: only 14 days left"),

@@ -174,7 +174,8 @@ fn what_stops_a_vote_comes_first_here_and_in_the_overview(server: &Server) {
     let meeting = json!({ "day": day(server, 12), "time": "19:00", "place": "活动室", "agenda": ["补种草坪"] });
     poll.chair.post(&format!("/api/v1/communities/{community}/meetings"), &meeting).ok(201);
     let list = read_list(&poll.chair, &community);
-    let (first, tasks) = (&list["tasks"][0], list["tasks"].as_array().unwrap());
+    let first = &list["tasks"][0];
+    let tasks = list["tasks"].as_array().unwrap();
     assert_eq!((&first["kind"], &first["urgency"]), (&json!("name_trustees"), &json!("blocking")), "{list}");
     assert_eq!((&first["due"], &first["when"]["zh"]), (&json!(day(server, 1)), &json!("明天到期")));
     assert_eq!(tasks[1]["urgency"], "overdue");
@@ -222,7 +223,8 @@ fn a_duty_is_ticked_or_handed_on_to_its_draft_and_a_sale_reaches_the_roll(server
     let after = read_list(&chair, &community);
     assert_eq!((&after["done"][0]["title"], &after["done"][0]["subject"]), (&papers["title"], &papers["subject"]));
     assert!(!list_kinds(&after).iter().any(|kind| ["return_papers", "fill_seat"].contains(kind)), "{after}");
-    let (seat, step) = (find_task(&before, "fill_seat"), find_task(&after, "publish_roll"));
+    let seat = find_task(&before, "fill_seat");
+    let step = find_task(&after, "publish_roll");
     assert_eq!((&step["poll"], &step["due"], &step["law"]), (&draft["id"], &seat["due"], &seat["law"]));
 
     // Whoever has sold keeps the flat's vote until the roll is corrected.
@@ -238,7 +240,8 @@ fn a_duty_is_ticked_or_handed_on_to_its_draft_and_a_sale_reaches_the_roll(server
 
 fn a_chair_who_reviews_alone_is_led_to_invite_a_member(server: &Server) {
     let election = Election::nominating(server);
-    let (chair, community) = (&election.chair, &election.community);
+    let chair = &election.chair;
+    let community = &election.community;
     let nominee = election.nominates("101", &form());
     election.does(chair, &nominee, "reviews", &json!({ "verdict": "accept" })).ok(200);
     enter_resignation(server, chair, community, 0);
@@ -257,7 +260,9 @@ fn a_second_vacancy_reaches_the_by_election_and_its_call(server: &Server) {
     let by_election =
         |seats: u16| json!({ "type": "committee", "title": "补选", "scope": "vacancies", "seats": seats, "alternates": 0 });
     let stage = Stage::new(server, &[by_election(1)]);
-    let (chair, poll, community) = (&stage.chair, &stage.poll, stage.community.rsplit('/').next().unwrap());
+    let chair = &stage.chair;
+    let poll = &stage.poll;
+    let community = stage.community.rsplit('/').next().unwrap();
     let version = chair.takes(community, ROLL.as_bytes())["id"].clone();
     let term = enter_resignation(server, chair, community, 5);
     for (step, body) in
@@ -292,7 +297,8 @@ fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
     let announced = read_list(&poll.chair, &community);
     // Tellers take paper ballots from the first day on.
     assert_eq!(find_task(&announced, "name_tellers")["due"], find_task(&announced, "name_trustees")["due"]);
-    let (public, others) = (format!("/api/v1/public/polls/{}", poll.poll), format!("/api/v1/public/communities/{community}"));
+    let public = format!("/api/v1/public/polls/{}", poll.poll);
+    let others = format!("/api/v1/public/communities/{community}");
     let read_marks = || {
         let [listed, estate] = [format!("{others}/polls"), others.clone()].map(|path| server.get(&path).ok(200));
         [&server.get(&public).ok(200), &listed["items"][0], &estate["polls"][0]].map(|view| view["never_began"] == true)
@@ -321,7 +327,8 @@ fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
 
 fn homes_without_a_delivery_have_one_count_until_the_votes_are_counted(server: &Server) {
     let mut desk = Desk::new(server, 6, &[], 2);
-    let (community, path) = (desk.open.poll.community.clone(), desk.open.poll.path.clone());
+    let community = desk.open.poll.community.clone();
+    let path = desk.open.poll.path.clone();
     desk.gives(0);
     desk.votes(1);
     let read_counts = |chair: &Person<'_>| {
@@ -343,7 +350,8 @@ fn homes_without_a_delivery_have_one_count_until_the_votes_are_counted(server: &
     desk.closes();
     // They can still be recorded, so nothing is missed.
     assert_eq!(read_counts(&desk.open.poll.chair), (json!("soon"), json!(false)));
-    let (chair, lists) = (&desk.open.poll.chair, format!("/api/v1/communities/{community}/lists"));
+    let chair = &desk.open.poll.chair;
+    let lists = format!("/api/v1/communities/{community}/lists");
     let survey =
         json!({ "purpose": "opinion", "title": "充电棚", "questions": [{ "text": "建在哪里", "options": ["东门", "西门"] }] });
     let survey = chair.post(&lists, &survey).ok(201);
@@ -359,7 +367,9 @@ fn homes_without_a_delivery_have_one_count_until_the_votes_are_counted(server: &
 
 fn the_count_of_deliveries_minds_retractions_void_slips_and_failed_messages(server: &Server) {
     let open = Open::new(server, 6);
-    let (chair, community, path) = (&open.poll.chair, &open.poll.community, &open.poll.path);
+    let chair = &open.poll.chair;
+    let community = &open.poll.community;
+    let path = &open.poll.path;
     let assert_count = |count: i64| {
         let page = chair.get(&format!("{path}/slips/deliveries/list?state=open&count=true")).ok(200);
         assert_eq!((count_undelivered(chair, community), &page["count"]), (json!(count), &json!(count)));
@@ -386,7 +396,8 @@ fn the_count_of_deliveries_minds_retractions_void_slips_and_failed_messages(serv
 
     // Any message can stand for the one that carries a slip.
     let sms = chair.request("POST", &format!("/api/v1/communities/{community}/messages/trial")).send().ok(202);
-    let (message, number) = (sms["id"].as_str().unwrap(), open.voters[3].number);
+    let message = sms["id"].as_str().unwrap();
+    let number = open.voters[3].number;
     alter(server, &format!("UPDATE slips SET sent = 'digest', message = '{message}' WHERE number = {number}"));
     assert_count(4);
     let is_sent = |row: &Value| row["id"] == message && row["state"] != "waiting" && row["state"] != "sending";
@@ -465,7 +476,8 @@ fn a_title_has_the_year_in_which_the_owners_will_vote(server: &Server) {
 
 fn paper_ballots_are_asked_for_until_one_is_printed(server: &Server) {
     let open = Open::new(server, 2);
-    let (chair, community) = (&open.poll.chair, &open.poll.community);
+    let chair = &open.poll.chair;
+    let community = &open.poll.community;
     let tellers = [open.poll.appoints("teller"), open.poll.appoints("teller")];
     assert_eq!(list_kinds(&read_list(&tellers[0], community)), ["print_papers"]);
     let of_chair = find_task(&read_list(chair, community), "print_papers").clone();
@@ -482,7 +494,8 @@ fn objections_have_the_last_day_on_which_they_delay_nothing(server: &Server) {
     hang_notice(&stage.chair, &freeze_notice(&stage.chair, &stage.poll, "roll"));
     stage.objects("roll", "张三").ok(201);
     let last_day = stage.chair.get(&stage.poll).ok(200)["periods"][0]["last_day"].take();
-    let (list, row) = (read_list(&stage.chair, &community), read_first_row(server, &supervise(server, &community)));
+    let list = read_list(&stage.chair, &community);
+    let row = read_first_row(server, &supervise(server, &community));
     for task in [&list, &row].map(|list| find_task(list, "objections")) {
         assert!(last_day.is_string() && task["due"] == last_day && task["hint"]["zh"] == "答复完，才能进入下一步", "{task}");
     }

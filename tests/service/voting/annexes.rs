@@ -53,7 +53,8 @@ fn the_digest_is_that_of_the_stored_file(server: &Server) {
 fn a_file_that_cannot_be_an_annex_gets_its_advice(server: &Server) {
     let Stage { chair, community, .. } = Stage::new(server, &[matter("是否续聘")]);
     let office = ("annex_is_office_file", "输出为 PDF");
-    let (damaged, other) = (("annex_damaged", "重新下载"), ("annex_kind", "先解压"));
+    let damaged = ("annex_damaged", "重新下载");
+    let other = ("annex_kind", "先解压");
     let files: [(&[u8], _); 12] = [
         (&zip_of("[Content_Types].xml", b"<Types/>"), office),
         (&zip_of("OFD.xml", b"<OFD/>"), office),

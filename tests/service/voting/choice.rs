@@ -137,7 +137,8 @@ fn the_announcement_orders_the_offers_by_a_lot_that_anybody_can_repeat(server: &
 }
 
 fn record_mandate(desk: &Desk<'_>, voter: usize, mut mandate: Value) {
-    let (teller, path) = (&desk.tellers[0], &desk.open.poll.path);
+    let teller = &desk.tellers[0];
+    let path = &desk.open.poll.path;
     mandate["number"] = json!(desk.open.voters[voter].number);
     let recorded = teller.post(&format!("{path}/mandates"), &mandate).ok(201);
     let folder = format!("{path}/documents/{}", recorded["folder"].as_str().unwrap());

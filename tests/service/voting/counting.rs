@@ -183,7 +183,8 @@ impl Open<'_> {
     fn goes_on_with_a_download(&self, file: &str) {
         let path = self.path(file);
         let whole = self.server.get(&path);
-        let (etag, length) = (whole.etag(), whole.bytes.len());
+        let etag = whole.etag();
+        let length = whole.bytes.len();
         assert_eq!((whole.header("accept-ranges"), whole.header("content-length")), (Some("bytes"), Some(&*length.to_string())));
         let asks = |method: &str, headers: &[(&str, &str)]| {
             let asked = self.server.request(method, &path);
@@ -224,7 +225,8 @@ impl Open<'_> {
             std::fs::write(&file, self.server.get(path).bytes).unwrap();
             file.to_str().unwrap().to_owned()
         };
-        let (record, head) = (kept("record.zip", &self.path("record")), kept("checkpoint", &self.path("log/checkpoint")));
+        let record = kept("record.zip", &self.path("record"));
+        let head = kept("checkpoint", &self.path("log/checkpoint"));
         let alone = program(&["verify", &record, "--checkpoint", &head]);
         assert_eq!(alone.code, Some(1), "{alone:?}");
         assert!(!alone.out.contains("is false"), "nobody is accused: {}", alone.out);
@@ -388,7 +390,8 @@ fn two_of_three_trustees_open_the_sums_and_whoever_is_wrong_is_named(server: &Se
         "{notice}"
     );
     let sheet = |name: &str| open.poll.chair.get(&format!("{}/{name}", open.poll.path));
-    let (minutes, text) = (sheet("sheets/minutes").text, "第一条　爱护&lt;公物&gt;。");
+    let minutes = sheet("sheets/minutes").text;
+    let text = "第一条　爱护&lt;公物&gt;。";
     assert!(minutes.contains("计票受托人") && minutes.contains("没有发出纸质选票"), "{minutes}");
     assert!(minutes.contains("按规则应有的名册公示期：2026年"), "{minutes}");
     assert!(!minutes.contains(" 0 户") && !minutes.contains("印制") && !minutes.contains(" 0 人、0.00"), "{minutes}");
@@ -484,7 +487,8 @@ fn too_few_took_part_and_two_instances_that_slept_count_once(server: &Server) {
     }
     open.ends(Some(&beside));
     // Both have the same record, though one of them made it.
-    let (here, there) = (server.get(&open.path("record")), beside.get(&open.path("record")));
+    let here = server.get(&open.path("record"));
+    let there = beside.get(&open.path("record"));
     assert_eq!((here.status, here.etag()), (200, there.etag()));
     let tasks = read_list(&open.poll.chair, &open.poll.community);
     assert!(find_task(&tasks, "finish_count")["details"].to_string().contains("离三分之二还差 1 人"), "{tasks}");
@@ -531,7 +535,8 @@ fn too_few_took_part_and_two_instances_that_slept_count_once(server: &Server) {
     drop(beside);
 
     // A poll that decided nothing has no filing, and can be repeated.
-    let (chair, path) = (&open.poll.chair, &open.poll.path);
+    let chair = &open.poll.chair;
+    let path = &open.poll.path;
     assert_eq!(server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["decided_nothing"], true);
     let road = chair.get(&format!("{path}/road")).ok(200);
     assert!(

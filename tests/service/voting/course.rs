@@ -160,7 +160,8 @@ fn after_a_late_notice_the_chair_waits_and_then_begins_without_a_reason(server: 
     assert!(is_advised_to_wait(read_task(&poll)) && codes(&blockers(&poll)) == ["period_runs"]);
 
     poll.wait(server, DAY);
-    let (task, road) = (read_task(&poll), poll.chair.get(&format!("{}/road", poll.path)).ok(200));
+    let task = read_task(&poll);
+    let road = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
     assert_eq!((&task["step"], &task["days_left"], &road["next"]["blockers"]), (&json!("open"), &json!(0), &json!([])));
     assert!(!road["warnings"].to_string().contains("periods_overlap"), "{road}");
     let shown = poll.step("open", &json!({}));

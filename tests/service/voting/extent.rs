@@ -260,7 +260,8 @@ fn vote_for_the_roof(desk: &mut Desk<'_>) {
     desk.does(0, "", &json!({ "count": 2 })).ok(201);
     desk.open.votes(&desk.tellers[0], 0, 0, 1);
     desk.votes(1);
-    let (teller, path) = (&desk.tellers[0], &desk.open.poll.path);
+    let teller = &desk.tellers[0];
+    let path = &desk.open.poll.path;
     let mut proxy = json!({ "kind": "proxy", "agent": "赵六", "id_number": number(3), "property_staff": false, "number": 4,
         "items": [0], "instructed": true, "until": later(desk.open.poll.waited, 1) });
     teller.post(&format!("{path}/mandates"), &proxy).problem(422, "field_invalid");
@@ -297,7 +298,8 @@ fn one_building_decides_on_its_roof(server: &Server) {
     );
 
     let mut desk = Desk::of(Open::planned(server, poll, &json!({})));
-    let (open, poll) = (&desk.open, &desk.open.poll);
+    let open = &desk.open;
+    let poll = &desk.open.poll;
     let session = open.begin(&open.voters[0]).ok(201);
     assert_eq!((&session["voter"]["area"], &session["shares"][0]["amount"]), (&json!(5_810), &json!(262_007)));
     let slips = poll.chair.post(&format!("{}/slips/sheet", poll.path), &json!({})).text;
@@ -329,7 +331,8 @@ fn one_building_decides_on_its_roof(server: &Server) {
     let mut record = zip::ZipArchive::new(Cursor::new(get_public(server, poll, "record").bytes)).unwrap();
     assert!(std::io::read_to_string(record.by_name("README.zh.txt").unwrap()).unwrap().starts_with("请用新版的业票核对"));
     assert_has(&get(poll, "filing").text, &["fund_plan", "fund_offers", "fund_shares"]);
-    let (mut bundle, mut workbook) = (zip::ZipArchive::new(Cursor::new(get(poll, "filing/bundle").bytes)).unwrap(), Vec::new());
+    let mut bundle = zip::ZipArchive::new(Cursor::new(get(poll, "filing/bundle").bytes)).unwrap();
+    let mut workbook = Vec::new();
     bundle.by_name("分摊/各户预计分摊表.xlsx").unwrap().read_to_end(&mut workbook).unwrap();
     assert_eq!(read_last_column(&workbook), [2_620.07, 3_303.27, 4_076.66, 10_000.0].map(Data::Float));
 

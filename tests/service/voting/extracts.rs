@@ -33,7 +33,8 @@ fn an_extract_says_that_a_ballot_of_a_flat_counted_and_no_more(server: &Server) 
 
     let extract = server.get(&paths[0]).text;
     let certificate = server.get(&open.path("result")).ok(200)["certificate_digest"].clone();
-    let (origin, certificate) = (&open.opening.origin, certificate.as_str().unwrap());
+    let origin = &open.opening.origin;
+    let certificate = certificate.as_str().unwrap();
     let statement = "这一户有一张表决票计入了结果。A ballot of this household was counted.";
     let text = format!("yepiao/extract/v1\n{origin}\n{certificate}\n1\n[\"1-1-101\"]\n{statement}\n");
     assert_eq!(extract.split_once("\n— ").unwrap().0, text);
@@ -65,7 +66,8 @@ fn only_a_supervisor_learns_how_an_objected_flat_voted(server: &Server) {
     let operator = server.operator();
     let desk = Desk::of(Open::by(server, &operator, 0, 4));
     desk.does(0, "", &json!({ "count": 1 })).ok(201);
-    let (open, chair) = (&desk.open, &desk.open.poll.chair);
+    let open = &desk.open;
+    let chair = &desk.open.poll.chair;
     let supervisor = server.signs_in(&operator.login, PASSWORD).brings(&open.poll.community, "supervisor");
     open.votes(&desk.tellers[0], 0, 0, 1);
     let void = format!("{}/voters/{}/void-ballot", open.poll.path, open.voters[0].number);

@@ -88,12 +88,14 @@ fn the_convener_signs_notices_and_forms(server: &Server) {
 
 fn the_next_vote_begins_from_the_last(server: &Server) {
     let last = Announced::ruled(server, &roll(4), &renewal("")["items"], &[roll_days(10)]);
-    let (chair, next) = (&last.chair, format!("{}/next", last.path));
+    let chair = &last.chair;
+    let next = format!("{}/next", last.path);
     let contact = json!({ "name": "王书记", "phone": "0431-88880000", "place": "社区服务站", "boxes": ["3栋门厅"] });
     change(chair, &last.path, "/contact", &contact).ok(200);
     let (notice, draft) = begun(chair, &last.path, &json!({ "kind": "meeting" }));
     chair.put(&notice, "\"1\"", &filled(&draft, &json!(["东门", "活动室"]))).ok(200);
-    let (teller, gone) = (last.appoints("teller"), last.appoints("canvasser"));
+    let teller = last.appoints("teller");
+    let gone = last.appoints("canvasser");
     make_key(server, &last);
     let role = format!("/api/v1/communities/{}/staff/{}/roles/canvasser", last.community, gone.id);
     chair.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
@@ -167,7 +169,8 @@ fn every_new_poll_starts_from_the_estates_rules(server: &Server) {
 fn rules_that_the_place_does_not_allow_are_left_out(server: &Server) {
     let operator = server.operator();
     let community = operator.founds_under("湖光小区", "national");
-    let (estate, chair) = (format!("/api/v1/communities/{community}"), operator.brings(&community, "chair"));
+    let estate = format!("/api/v1/communities/{community}");
+    let chair = operator.brings(&community, "chair");
     let parking = json!({ "key": "parking_as_area", "value": true, "basis": "S", "source": "议事规则第十条" });
     chair.request("PUT", &format!("{estate}/rules")).json(&json!({ "changes": [roll_days(3), parking] })).send().ok(200);
     let own = chair.get(&estate).ok(200);
@@ -213,7 +216,8 @@ fn two_polls_of_one_estate_are_open_at_once(server: &Server) {
 
     server.wait(13 * DAY);
     let [(first, first_keys), (mut second, second_keys)] = [first, second].map(|made| {
-        let (chair, poll) = (server.signs_in(&chair.login, PASSWORD), made["id"].as_str().unwrap().to_owned());
+        let chair = server.signs_in(&chair.login, PASSWORD);
+        let poll = made["id"].as_str().unwrap().to_owned();
         let poll = Announced { chair, community: community.clone(), poll, path: path_of(&made), waited: 13 * DAY };
         poll.step("announce", &json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) }));
         poll.chair.post(&format!("{}/voters", poll.path), &json!({ "made_by": "service", "because": "业主同意" })).ok(201);

@@ -224,7 +224,8 @@ fn what_the_poll_has_not_come_to_is_not_announced(server: &Server) {
 fn where_it_hung_is_on_record_with_photos(server: &Server) {
     let (poll, chair) = world(server);
     let (draft, _) = begun(&chair, &poll, &json!({ "kind": "group_formed" }));
-    let (one, two) = (encoded("1号楼公告栏"), encoded("2号楼公告栏"));
+    let one = encoded("1号楼公告栏");
+    let two = encoded("2号楼公告栏");
     seen(&chair, &draft, &format!("place={one}&seen=hangs")).problem(409, "notice_not_frozen");
     let (notice, made) = frozen(&chair, &poll, &json!(["1号楼公告栏", "2号楼公告栏"]));
     assert_eq!(made["hung"], json!({ "missing": ["1号楼公告栏", "2号楼公告栏"], "interrupted": [] }));

@@ -257,7 +257,8 @@ fn verify(server: &Server, poll: &Announced<'_>, prepared: &Value) -> Credential
     let opening = Opening::parse(opening.as_bytes()).unwrap();
     assert_eq!(opening.origin, format!("vote.example.cn/{}", poll.poll));
     assert_eq!(opening.trustees, Digest::of(poll.files(server, "trustees.json").as_bytes()));
-    let (people, area) = (poll.files(server, "people.json"), poll.files(server, "area.json"));
+    let people = poll.files(server, "people.json");
+    let area = poll.files(server, "area.json");
     assert_eq!(opening.credentials.people, Digest::of(people.as_bytes()));
     assert_eq!(opening.credentials.area, Digest::of(area.as_bytes()));
     let (area, faults) = CredentialList::parse(area.as_bytes());

@@ -146,7 +146,8 @@ fn papers_are_printed_for_those_who_have_them_and_the_ballot_names_nobody(server
     let desk = Desk::new(server, 4, &[], 6);
     let print = |teller: usize, body: Value| desk.does(teller, "forms", &body);
     print(0, json!({})).problem(409, "paper_not_issued");
-    let (first, returned) = (desk.gives(0), desk.gives(1));
+    let first = desk.gives(0);
+    let returned = desk.gives(1);
     desk.takes(&returned, "sound").ok(200);
     let page = print(0, json!({}));
     is_only_shown(&page);
@@ -326,8 +327,12 @@ fn two_tellers_count_alone_until_they_agree(server: &Server) {
     for voter in 0..3 {
         assert_eq!(desk.votes(voter)["fate"], "valid");
     }
-    let (all, two, one) = (desk.area(&[0, 1, 2]), desk.area(&[0, 1]), desk.area(&[0]));
-    let (all, two, one) = (weight(3, all), weight(2, two), weight(1, one));
+    let all = desk.area(&[0, 1, 2]);
+    let two = desk.area(&[0, 1]);
+    let one = desk.area(&[0]);
+    let all = weight(3, all);
+    let two = weight(2, two);
+    let one = weight(1, one);
     let areas = [[0, 1], [0, 2], [1, 2]].map(|pair| desk.area(&pair));
     let pile = [2, 3, 1, 0];
     desk.does(0, "tally", &tally(pile, &two, &all)).problem(409, "wrong_state");
@@ -369,7 +374,8 @@ fn two_tellers_count_alone_until_they_agree(server: &Server) {
     desk.does(1, "tally", &tally(pile, &two, &all)).problem(409, "papers_counted");
     let totals = desk.tellers[1].get(&desk.path("totals")).ok(200);
     // Before they seal it, they are told what it shows.
-    let (none, few) = (json!({ "voters": 0, "few": false }), json!({ "voters": 5, "few": true }));
+    let none = json!({ "voters": 0, "few": false });
+    let few = json!({ "voters": 5, "few": true });
     let paper = json!({ "voters": 3, "few": true, "exposed": 3 });
     assert_eq!(secrecy(), json!({ "entitled": few, "unique_areas": 5, "electronic": none, "paper": paper }));
     // The same to be printed and signed by hand.
@@ -505,8 +511,10 @@ fn nothing_of_papers_is_in_logs_errors_or_figures_postgres() {
 fn a_paper_replaces_a_ballot_that_was_cast_at_the_same_moment() {
     let server = Server::on_postgres();
     let desk = Desk::new(&server, 2, &paper_prevails(), 2);
-    let (serial, voter) = (desk.gives(0), &desk.open.voters[0]);
-    let (poll, credential) = (&desk.open.poll.poll, voter.credential.to_string());
+    let serial = desk.gives(0);
+    let voter = &desk.open.voters[0];
+    let poll = &desk.open.poll.poll;
+    let credential = voter.credential.to_string();
     // As whoever casts holds the log, and notes the voter.
     let casts = format!("INSERT INTO participation VALUES ('{poll}', '{credential}', 1, 0, NULL)");
     let received = meets(&server, "UPDATE logs SET appended = appended", || desk.takes(&serial, "sound"), &casts).ok(200);

@@ -124,10 +124,8 @@ fn a_missed_notice_and_an_overlap_stay_in_sight_up_to_the_filing(server: &Server
     assert_eq!(list_warnings(&late), ["notice_unposted roll !", "periods_overlap meeting !"]);
     let tasks = stage.chair.get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"].to_string();
     assert!(tasks.contains("notices_to_post"), "{tasks}");
-    let (filing, sheet) = (
-        stage.chair.get(&format!("{}/filing", stage.poll)).ok(200),
-        stage.chair.get(&format!("{}/sheets/checklist", stage.poll)),
-    );
+    let filing = stage.chair.get(&format!("{}/filing", stage.poll)).ok(200);
+    let sheet = stage.chair.get(&format!("{}/sheets/checklist", stage.poll));
     for warning in late["warnings"].as_array().unwrap() {
         let words = warning["words"]["zh"].as_str().unwrap();
         assert!(filing["warnings"].to_string().contains(words) && sheet.text.contains(words), "{words}");
@@ -144,7 +142,8 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
     let made =
         chair.post(&format!("/api/v1/communities/{community}/polls"), &json!({ "title": "首次业主大会", "items": [election()] }));
     let poll = Election { server, community, chair, members, poll: made.ok(201)["id"].as_str().unwrap().into() };
-    let (chair, path) = (&poll.chair, poll.path());
+    let chair = &poll.chair;
+    let path = poll.path();
     assert_eq!(list_warnings(&read_road(chair, &path)), ["notice_unwritten group_formed"]);
     poll.step("publish-roll", &json!({ "roll_version": version })).ok(200);
     poll.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);
@@ -185,7 +184,8 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
 
 fn the_preparation_warns_of_few_trustees_and_asks_for_nothing_twice(server: &Server) {
     let poll = Announced::new(server);
-    let (chair, path) = (&poll.chair, poll.path.as_str());
+    let chair = &poll.chair;
+    let path = poll.path.as_str();
     let blockers = read_road(chair, path)["next"]["blockers"].clone();
     assert_eq!([&blockers[0]["code"], &blockers[1]["code"]], ["trustees_missing", "voters_not_frozen"]);
     let warned_of = |trustees: Value| {

@@ -217,7 +217,8 @@ fn from_the_draft_to_the_announcement(server: &Server) {
     assert_eq!((seen["state"].as_str(), &seen["round"]), (Some("roll_published"), &json!(1)));
     // Seven days, of which the first is not counted, to the end of the last one in Beijing; not on a weekend.
     let roll = stage.period("roll");
-    let (began, ends) = (time(roll["began"].as_str().unwrap()), time(roll["ends"].as_str().unwrap()));
+    let began = time(roll["began"].as_str().unwrap());
+    let ends = time(roll["ends"].as_str().unwrap());
     assert!(ends - began > 7 * DAY && ends - began <= 10 * DAY && (ends + 8 * 3_600_000) % DAY == 0, "{roll}");
 
     // The road says what is missing and until when; the step itself says the same.
@@ -338,7 +339,8 @@ fn owners_are_told_who_helps_them_also_after_the_announcement(server: &Server) {
     assert_eq!(stage.public("").ok(200)["contact"], helper);
     stage.wait_for("roll");
     stage.step("announce", &stage.meeting()).ok(200);
-    let (package, stale) = (stage.public("/package.json").text, stage.etag());
+    let package = stage.public("/package.json").text;
+    let stale = stage.etag();
     // Somebody falls ill. What was announced stays as it is.
     let other =
         json!({ "name": "李大姐", "phone": "+86 431 8888 1111", "place": "居委会", "hours": "每天9点到17点", "boxes": [] });

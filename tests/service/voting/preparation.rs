@@ -58,7 +58,8 @@ fn a_draft_that_was_stored_with_a_hint_is_announced_without_it(server: &Server) 
 
 fn seats_that_differ_from_the_call_for_candidates_are_warned_of_until_it_is_corrected(server: &Server) {
     let poll = Election::nominating(server);
-    let (chair, path) = (&poll.chair, poll.path());
+    let chair = &poll.chair;
+    let path = poll.path();
     let elect = |alternates: u16| {
         let mut item = election();
         (item["seats"], item["alternates"]) = (json!(5), json!(alternates));

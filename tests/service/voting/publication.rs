@@ -56,7 +56,8 @@ fn anybody_objects_and_is_answered_in_public(server: &Server) {
     stage.objects("candidates", "张三").problem(409, "not_published");
     stage.objects("weather", "张三").problem(422, "field_invalid");
     // Whether somebody is on the roll is not told.
-    let (known, stranger) = (stage.objects("roll", "张三"), stage.objects("roll", "赵六"));
+    let known = stage.objects("roll", "张三");
+    let stranger = stage.objects("roll", "赵六");
     assert_eq!((known.ok(201), stranger.ok(201)), (json!({ "number": 1 }), json!({ "number": 2 })));
     assert_eq!(
         known.headers.iter().map(|(name, _)| name).collect::<Vec<_>>(),

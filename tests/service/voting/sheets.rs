@@ -24,7 +24,8 @@ fn flats_are_written_in_words_and_a_ballot_refers_to_a_long_text(server: &Server
     let text = "第一条　业主应当爱护共有部分。\n".repeat(40);
     let items = json!([{ "type": "matter", "subject": "use_of_fund", "title": "维修屋顶", "text": text, "amount": 1_000_000 }]);
     let desk = Desk::asking(server, 3, &items, &[], 1);
-    let (chair, path) = (&desk.open.poll.chair, &desk.open.poll.path);
+    let chair = &desk.open.poll.chair;
+    let path = &desk.open.poll.path;
     let slips = chair.post(&format!("{path}/slips/sheet"), &json!({})).text;
     desk.gives(0);
     let ballot = desk.does(0, "forms", &json!({})).text;
@@ -45,7 +46,9 @@ fn each_sheet_of_a_poll_has_issuer_date_and_seal(server: &Server) {
     }
     open.ends(None);
     open.opens();
-    let (chair, path, names) = (&open.poll.chair, &open.poll.path, list_sheet_names());
+    let chair = &open.poll.chair;
+    let path = &open.poll.path;
+    let names = list_sheet_names();
     assert!(names.len() >= 16, "{names:?}");
     for name in names {
         let sheet = chair.get(&format!("{path}/sheets/{name}")).text;

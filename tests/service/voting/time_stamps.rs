@@ -11,7 +11,8 @@ use crate::voting::casting::world::Open;
 
 /// The line of `yepiao doctor` about time stamps, if there is one.
 pub(crate) fn find_doctors_line(server: &Server, tsa_url: &str) -> Option<String> {
-    let (secrets, now) = (server.folder().join("secrets.toml"), server.now().to_string());
+    let secrets = server.folder().join("secrets.toml");
+    let now = server.now().to_string();
     let command = ["doctor", "--database", server.database(), "--secrets-file", secrets.to_str().unwrap(), "--tsa-url", tsa_url];
     let printed = program(&[&command[..], &["--test-clock", "--test-clock-from", &now]].concat()).out;
     printed.lines().find(|line| line.contains("  time stamps: ")).map(str::to_owned)
@@ -48,7 +49,8 @@ fn a_poll_is_stamped_beside_its_record(postgres: Option<Database>) {
     assert!(server.get(&open.path("record")).bytes == record, "the record keeps its bytes");
     let listed = server.get(&open.path("time-stamps")).ok(200);
     let stamps = [("opening", "opening/opening.json"), ("certificate", "certificate.jws")].map(|(name, file)| {
-        let (stamp, stamped) = (server.get(&open.path(&format!("{name}.tsr"))), server.get(&open.path(file)).bytes);
+        let stamp = server.get(&open.path(&format!("{name}.tsr")));
+        let stamped = server.get(&open.path(file)).bytes;
         assert_eq!(stamp.header("content-type"), Some("application/timestamp-reply"));
         assert_eq!(listed[name]["digest"], Digest::of(&stamped).to_string());
         let path = authority.keep(&format!("{name}.tsr"), &stamp.bytes);

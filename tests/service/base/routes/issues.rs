@@ -134,7 +134,8 @@ fn the_property_company_tries_to_see_owners(server: &Server) {
     let world = World::new(server);
     let Issues { raised, company, .. } = &world.issues;
     let ask_estate = || {
-        let (mut answered, mut refused) = (Vec::new(), 0);
+        let mut answered = Vec::new();
+        let mut refused = 0;
         for route in routes() {
             if matches!(route.known.who, Anybody) || !route.known.path.contains("{community}") {
                 continue;

@@ -65,15 +65,18 @@ pub(super) const TABLE: &[Known] = &[
 
 fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(server: &Server) {
     let world = World::new(server);
-    let (operator, own) = (&world.people["operator"], &world.people["street"]);
+    let operator = &world.people["operator"];
+    let own = &world.people["street"];
     let next_door = create(operator, "street", "南湖街道", Some(&world.office.district));
     assign(operator, &world.other, &next_door);
     let neighbour = server.accepts(&invite(operator, &next_door));
     let is_secret =
         |text: &str| [world.community.as_str(), world.office.id.as_str(), "湖光小区"].iter().any(|part| text.contains(part));
-    let (mut refused, mut read) = (0, 0);
+    let mut refused = 0;
+    let mut read = 0;
     for route in routes() {
-        let (known, place) = (route.known, &route.place);
+        let known = route.known;
+        let place = &route.place;
         let ask = |person| request(&world, Some(person), known);
         let may = match known.who {
             Anybody => continue,
@@ -126,7 +129,8 @@ fn a_street_office_supervises_its_own_estates_and_sees_nothing_of_anothers(serve
 
     // A petition waits for the office from when it is handed in until the office ticks it.
     let has_petition = || overview(own, &world.office.id).ok(200)["items"][0]["has_petition"].take();
-    let (community, (petition, pass)) = (&world.community, &world.petition);
+    let community = &world.community;
+    let (petition, pass) = &world.petition;
     assert_eq!(has_petition(), false);
     let hand_in = format!("/api/v1/public/communities/{community}/initiator/petitions/{petition}/hand-in");
     server.request("POST", &hand_in).header("Yepiao-Secret", pass).send().ok(204);

@@ -35,7 +35,8 @@ fn what_is_posted_twice_with_one_key_is_done_once(server: &Server) {
             assert_eq!(code(&with(bad).send()), (400, "bad_idempotency_key".into()), "{place} {bad}");
         }
         let key = format!("{at:0>100}");
-        let (first, again) = (with(&key).send(), with(&key).send());
+        let first = with(&key).send();
+        let again = with(&key).send();
         assert_eq!(first.status, known.done, "{place}: {}", first.text);
         assert_eq!(
             (again.status, &again.text, again.header("etag")),

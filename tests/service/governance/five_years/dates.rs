@@ -29,7 +29,8 @@ pub(super) fn assert_each_once(list: &Value) {
 
 /// Compares the list with the other routes that screens use.
 pub(super) fn assert_same_dates(estate: &Estate<'_>, list: &Value) {
-    let (chair, tasks) = (&estate.chair, items(&list["tasks"]));
+    let chair = &estate.chair;
+    let tasks = items(&list["tasks"]);
     // Where a route names no subject, the date has to be that of one of the tasks of this kind.
     let compare = |route: &str, kind: &Value, subject: &Value, due: &Value| {
         let is_meant = |task: &&Value| task["kind"] == *kind && (subject.is_null() || task["subject"] == *subject);

@@ -24,7 +24,8 @@ fn write_roll() -> String {
 
 impl<'s> Estate<'s> {
     pub(super) fn perform(&mut self, task: &Value) {
-        let (chair, path) = (&self.chair, &self.path);
+        let chair = &self.chair;
+        let path = &self.path;
         let meeting = format!("{path}/meetings/{}", task["subject"].as_str().unwrap_or_default());
         match text(&task["kind"]) {
             "member_missing" => drop(self.find_colleague()),
@@ -117,7 +118,8 @@ impl<'s> Estate<'s> {
 
     /// The first meeting was held on time, which is before the term began.
     fn enter_offices(&self) {
-        let (term, meetings) = (self.term(), format!("{}/meetings", self.path));
+        let term = self.term();
+        let meetings = format!("{}/meetings", self.path);
         assert!(self.counted_on.as_str() < text(&term["starts_on"]) && term["starts_on"] == day(self.server, 0), "{term}");
         let too_early = self.counted_on.parse::<Date>().unwrap().yesterday().unwrap().to_string();
         self.chair.post(&meetings, &plan(&json!(too_early))).problem(422, "field_invalid");

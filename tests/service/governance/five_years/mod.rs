@@ -136,9 +136,11 @@ impl<'s> Estate<'s> {
 
     /// Lets time pass until a poll's next day, but not for too long, and stops at ten in the morning.
     fn wait(&mut self) {
-        let (server, now) = (self.server, self.server.now());
+        let server = self.server;
+        let now = self.server.now();
         let work = self.chair.get("/api/v1/work").ok(200);
-        let (mut instants, mut polls) = (Vec::new(), Vec::new());
+        let mut instants = Vec::new();
+        let mut polls = Vec::new();
         for poll in items(&work["communities"][0]["polls"]).iter().filter(|poll| poll["state"] != "final") {
             let meeting = self.chair.get(&format!("{}/polls/{}", self.path, text(&poll["poll"]))).ok(200)["meeting"].take();
             let read = |value: &Value| value.as_str().map(|instant| instant.parse::<Timestamp>().unwrap());

@@ -22,13 +22,15 @@ const VOTER_COUNT: usize = 7;
 impl<'s> Estate<'s> {
     /// A poll as the other stories' helpers take it.
     pub(super) fn announced(&self, id: &str) -> Announced<'s> {
-        let (chair, path) = (self.chair.clone(), format!("{}/polls/{id}", self.path));
+        let chair = self.chair.clone();
+        let path = format!("{}/polls/{id}", self.path);
         Announced { chair, community: self.community.clone(), poll: id.to_owned(), path, waited: 0 }
     }
 
     pub(super) fn perform_in_poll(&mut self, task: &Value) {
         let poll = self.announced(task["poll"].as_str().unwrap_or_else(|| panic!("nobody knows how to do {task}")));
-        let (chair, path) = (&poll.chair, &poll.path);
+        let chair = &poll.chair;
+        let path = &poll.path;
         let notice_key = (poll.poll.clone(), task["subject"].as_str().unwrap_or_default().to_owned());
         match text(&task["kind"]) {
             "write_notice" => {
@@ -104,9 +106,12 @@ impl<'s> Estate<'s> {
         if !self.nominated_in.insert(text(&poll["id"]).to_owned()) {
             return false;
         }
-        let (server, nominations) = (self.server, format!("/api/v1/public/polls/{}/nominations", text(&poll["id"])));
+        let server = self.server;
+        let nominations = format!("/api/v1/public/polls/{}/nominations", text(&poll["id"]));
         for &owner in CANDIDATES[self.nominated_in.len() - 1] {
-            let (flat, name, before) = (unit(&(101 + owner).to_string()), OWNERS[owner], codes(server, &phone(owner)).len());
+            let flat = unit(&(101 + owner).to_string());
+            let name = OWNERS[owner];
+            let before = codes(server, &phone(owner)).len();
             let sent = server.post(&format!("{nominations}/code"), &json!({ "unit": flat, "name": name })).ok(202);
             let code = next_code(server, &phone(owner), before);
             let body = json!({ "unit": flat, "name": name, "challenge": sent["challenge"], "code": code, "form": form() });

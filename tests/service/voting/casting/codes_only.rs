@@ -11,7 +11,8 @@ use crate::voting::casting::world::Open;
 
 #[test]
 fn nothing_is_promised_or_queued_that_the_provider_cannot_send() {
-    let (server, provider) = (Server::of_the_program(None), Gateway::new());
+    let server = Server::of_the_program(None);
+    let provider = Gateway::new();
     add_keys(&server.folder().join("secrets.toml"));
     let endpoint = provider.url.split('/').take(3).collect::<Vec<_>>().join("/");
     let flags = [
@@ -27,7 +28,8 @@ fn nothing_is_promised_or_queued_that_the_provider_cannot_send() {
     assert!(server.get("/privacy").text.contains("阿里云"));
 
     let open = Open::new(&server, 4);
-    let (chair, voter) = (&open.poll.chair, of_room(&open, "1-1-101"));
+    let chair = &open.poll.chair;
+    let voter = of_room(&open, "1-1-101");
     let messages = format!("/api/v1/communities/{}/messages", open.poll.community);
     for refused in [
         sends(chair, &open.poll.path, voter.number),

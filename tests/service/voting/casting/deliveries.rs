@@ -42,7 +42,8 @@ pub(super) fn listed(open: &Open<'_>, voter: &Voter) -> Value {
 fn whoever_delivered_a_slip_confirms_nobody_with_it(server: &Server) {
     let open = Open::new(server, 2);
     let teller = || open.poll.appoints("teller");
-    let (first, second) = (teller(), teller());
+    let first = teller();
+    let second = teller();
     let canvasser = open.poll.appoints("canvasser");
     assigns(&open, &canvasser, &json!(["1栋", "2栋"]));
     let voter = &open.voters[0];
@@ -118,7 +119,8 @@ fn who_has_a_slip_and_who_waits_for_one_is_known_by_stair(server: &Server) {
     let open = Open::new(server, 4);
     let chair = &open.poll.chair;
     let canvasser = open.poll.appoints("canvasser");
-    let (own, other) = (of_room(&open, "1-1-101"), of_room(&open, "2-1-101"));
+    let own = of_room(&open, "1-1-101");
+    let other = of_room(&open, "2-1-101");
     delivers(&open, &canvasser, own, "in_person").problem(403, "other_building");
     assigns(&open, &canvasser, &json!(["１号楼"]));
     let first = id(&delivers(&open, &canvasser, own, "letterbox"));
@@ -145,7 +147,8 @@ fn who_has_a_slip_and_who_waits_for_one_is_known_by_stair(server: &Server) {
 
     // Where to go next, page by page, and not where there is nothing to bring.
     let rooms = |person: &Person<'_>, query: &str| -> Vec<String> {
-        let (mut rooms, mut cursor) = (Vec::new(), String::new());
+        let mut rooms = Vec::new();
+        let mut cursor = String::new();
         loop {
             let page = person.get(&deliveries(&open, &format!("/list?limit=1{query}{cursor}"))).ok(200);
             rooms.extend(page["items"].as_array().unwrap().iter().map(|row| row["room"].as_str().unwrap().to_owned()));

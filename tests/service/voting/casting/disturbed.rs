@@ -39,7 +39,8 @@ fn on_a_full_disk_no_ballot_is_taken_and_none_is_lost() {
     let open = Open::new(&server, 24);
     let ready = ready(&open);
     let log = std::path::PathBuf::from(format!("{}-wal", server.database().strip_prefix("sqlite:").unwrap()));
-    let (mut acknowledged, mut refused) = (BTreeMap::new(), 0);
+    let mut acknowledged = BTreeMap::new();
+    let mut refused = 0;
     for (at, (token, ballot, hints)) in ready.iter().enumerate() {
         if at == 4 {
             // Room for a few more pages, or for none.
@@ -116,7 +117,8 @@ fn a_clock_that_jumps_past_the_end_lets_nobody_in(server: &Server) {
 fn a_ballot_that_is_sent_several_times_at_once_counts_once_and_holds_nobody_up(server: &Server) {
     let open = Open::new(server, 3);
     let ready = ready(&open);
-    let ((token, ballot, hints), together) = (&ready[0], std::sync::Barrier::new(8));
+    let (token, ballot, hints) = &ready[0];
+    let together = std::sync::Barrier::new(8);
     let send = || {
         together.wait();
         open.cast(token, ballot, Some(hints))

@@ -76,8 +76,11 @@ fn a_wish_at_a_door_is_a_task_until_it_is_met(server: &Server) {
 
 fn a_slip_that_two_phones_report_is_delivered_once(server: &Server) {
     let open = Open::new(server, 4);
-    let (chair, voter, visits) = (&open.poll.chair, &open.voters[0], path(&open, "visits"));
-    let (first, second) = (open.poll.appoints("canvasser"), open.poll.appoints("teller"));
+    let chair = &open.poll.chair;
+    let voter = &open.voters[0];
+    let visits = path(&open, "visits");
+    let first = open.poll.appoints("canvasser");
+    let second = open.poll.appoints("teller");
     assigns(&open, &first, &json!(["1栋"]));
     let own = first.get(&path(&open, "doors")).ok(200)["doors"].clone();
     assert_eq!(own.as_array().unwrap().len(), 2);
@@ -123,7 +126,9 @@ fn a_slip_that_two_phones_report_is_delivered_once(server: &Server) {
 
 fn a_right_ends_with_its_role(server: &Server) {
     let open = Open::new(server, 4);
-    let (poll, voter, visits) = (&open.poll, &open.voters[0], path(&open, "visits"));
+    let poll = &open.poll;
+    let voter = &open.voters[0];
+    let visits = path(&open, "visits");
     let canvasser = poll.chair.brings(&poll.community, "canvasser");
     assigns(&open, &canvasser, &json!(["1栋"]));
     let attests = || open.attest(&canvasser, voter, &open.page(voter).pairing);
@@ -156,7 +161,9 @@ fn a_right_ends_with_its_role(server: &Server) {
 
 fn the_register_has_recipients_attempts_and_the_public_notice(server: &Server) {
     let open = Open::new(server, 4);
-    let (chair, visits, all) = (&open.poll.chair, path(&open, "visits"), doors(&open)["doors"].clone());
+    let chair = &open.poll.chair;
+    let visits = path(&open, "visits");
+    let all = doors(&open)["doors"].clone();
     let draft = || chair.request("POST", &path(&open, "doors/notice")).send();
     draft().problem(409, "nobody_unreachable");
     chair.post(&path(&open, "doors/photo-rule"), &json!({ "photo_rule": "unsigned" })).ok(204);
@@ -215,7 +222,8 @@ fn reminders_go_to_those_who_asked_and_in_a_stair_to_those_who_have_not_voted(se
         takes_back(&open, &open.poll.chair, id).ok(200);
     }
     assert_eq!(open.poll.chair.get(&path(&open, "reminders")).ok(200)["requested"], 2);
-    let (teller, voter) = (open.poll.appoints("teller"), &open.voters[0]);
+    let teller = open.poll.appoints("teller");
+    let voter = &open.voters[0];
     open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None);
     assert_eq!((open.turnout(), count_reminders(&open)), (1, 0));
 

@@ -92,7 +92,8 @@ pub(super) fn until_served(ask: impl Fn() -> Answer) -> Answer {
 
 /// Runs an operator's command beside the service.
 pub(super) fn operate(server: &Server, command: &[&str]) -> Said {
-    let (secrets, now) = (server.folder().join("secrets.toml"), server.now().to_string());
+    let secrets = server.folder().join("secrets.toml");
+    let now = server.now().to_string();
     let service = ["--database", server.database(), "--secrets-file", secrets.to_str().unwrap()];
     program(&[command, &service, &["--test-clock", "--test-clock-from", &now]].concat())
 }

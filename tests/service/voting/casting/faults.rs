@@ -9,8 +9,10 @@ use crate::support::server::Server;
 fn nobody_casts_for_another(server: &Server) {
     let open = Open::new(server, 4);
     let teller = open.poll.appoints("teller");
-    let (voter, other) = (&open.voters[0], &open.voters[1]);
-    let (token, of_other) = (open.token(&teller, voter), open.token(&teller, other));
+    let voter = &open.voters[0];
+    let other = &open.voters[1];
+    let token = open.token(&teller, voter);
+    let of_other = open.token(&teller, other);
     let ballot = open.ballot(voter, 0, 1);
     let hints = open.hints(&ballot);
     // The session of another voter, and a ballot replayed under it.

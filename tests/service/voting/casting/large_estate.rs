@@ -48,9 +48,11 @@ struct Meter<'s> {
 
 impl Meter<'_> {
     fn measure<T>(&self, step: &str, work: impl FnOnce() -> T) -> T {
-        let (begun, before) = (Instant::now(), self.server.total_processor());
+        let begun = Instant::now();
+        let before = self.server.total_processor();
         let done = work();
-        let (clock, processor) = (begun.elapsed(), self.server.total_processor() - before);
+        let clock = begun.elapsed();
+        let processor = self.server.total_processor() - before;
         let memory = self.server.memory();
         eprintln!("{:7} ms clock {:7} ms processor {memory:4} MiB  {step}", clock.as_millis(), processor.as_millis());
         self.costs.borrow_mut().push(Cost { step: step.to_owned(), clock, processor, memory });
@@ -141,7 +143,8 @@ fn vote_on_paper(meter: &Meter<'_>, desk: &Desk<'_>) -> Value {
 
 /// The last voters of the list vote on their phones.
 fn vote_online(desk: &Desk<'_>) {
-    let (open, percent) = (&desk.open, usize::try_from(asked("ONLINE", &[60])[0]).unwrap());
+    let open = &desk.open;
+    let percent = usize::try_from(asked("ONLINE", &[60])[0]).unwrap();
     for some in open.voters[open.voters.len() * (100 - percent) / 100..].chunks(1000) {
         let witness = desk.server.signs_in(&desk.tellers[1].login, PASSWORD);
         at_once(
@@ -170,7 +173,8 @@ fn count_votes(meter: &Meter<'_>, desk: &mut Desk<'_>, counted: &Value) {
 fn hold_poll(server: &Server, flats: u32) -> Vec<Cost> {
     let meter = Meter { server, costs: RefCell::default() };
     let (open, version) = open_poll(&meter, flats);
-    let (community, poll) = (open.poll.community.clone(), open.poll.poll.clone());
+    let community = open.poll.community.clone();
+    let poll = open.poll.poll.clone();
     let mut desk = Desk::of(open);
     let (overview, supervisor) = supervise(server, &community);
     let office = overview.rsplit('/').nth(1).unwrap();

@@ -104,7 +104,8 @@ fn a_poll_is_loaded_once_and_the_least_used_makes_room() {
 /// The statements of one round of the scheduler, with all else that runs meanwhile.
 fn count_idle_statements(server: &Server) -> u64 {
     wait_for_metric(server, ROUNDS, read_metric(server, ROUNDS) + 1);
-    let (rounds, statements) = (read_metric(server, ROUNDS), read_metric(server, STATEMENTS));
+    let rounds = read_metric(server, ROUNDS);
+    let statements = read_metric(server, STATEMENTS);
     wait_for_metric(server, ROUNDS, rounds + 2);
     (read_metric(server, STATEMENTS) - statements) / (read_metric(server, ROUNDS) - rounds)
 }
@@ -241,13 +242,17 @@ fn on_postgres_polls_share_a_commit_but_no_fault_or_lock() {
 fn on_postgres_a_locked_poll_holds_no_other_and_a_lone_ballot_takes_few_statements() {
     let server = Server::on_postgres();
     let polls = open_polls(&server, 2, 24);
-    let (locked, free) = (&polls[0], &polls[1]);
-    let (locked_teller, teller) = (locked.poll.appoints("teller"), free.poll.appoints("teller"));
+    let locked = &polls[0];
+    let free = &polls[1];
+    let locked_teller = locked.poll.appoints("teller");
+    let teller = free.poll.appoints("teller");
     let waiting: Vec<_> =
         locked.voters[..3].iter().map(|voter| (locked.token(&locked_teller, voter), locked.ballot(voter, 0, 1))).collect();
-    let (token, ballot) = (free.token(&teller, &free.voters[0]), free.ballot(&free.voters[0], 0, 1));
+    let token = free.token(&teller, &free.voters[0]);
+    let ballot = free.ballot(&free.voters[0], 0, 1);
     std::thread::scope(|scope| {
-        let (lock, mut casts) = (lock_log(locked), Vec::new());
+        let lock = lock_log(locked);
+        let mut casts = Vec::new();
         for (token, ballot) in &waiting {
             casts.push(scope.spawn(move || locked.cast(token, ballot, None)));
             wait_for_metric(&server, CHECKED, u64::try_from(casts.len()).unwrap());
@@ -263,8 +268,10 @@ fn on_postgres_a_locked_poll_holds_no_other_and_a_lone_ballot_takes_few_statemen
     // Five statements for the first look and eight for writing. Idle work may add to one ballot, but not to all of them.
     let mut counts = Vec::new();
     let is_cheap = free.voters[1..].iter().any(|voter| {
-        let (token, ballot) = (free.token(&teller, voter), free.ballot(voter, 0, 1));
-        let (hints, before) = (free.hints(&ballot), read_metric(&server, STATEMENTS));
+        let token = free.token(&teller, voter);
+        let ballot = free.ballot(voter, 0, 1);
+        let hints = free.hints(&ballot);
+        let before = read_metric(&server, STATEMENTS);
         free.cast(&token, &ballot, Some(&hints)).ok(201);
         let count = read_metric(&server, STATEMENTS) - before;
         counts.push(count);
@@ -300,7 +307,8 @@ fn a_ballot_whose_phone_lost_its_signal_is_not_overtaken(server: &Server) {
     let open = Open::new(server, 3);
     let ballots = ready(&open);
     let (token, first, _) = &ballots[0];
-    let (body, next) = (json!({ "ballot": first }).to_string(), open.ballot(&open.voters[0], 0, 2));
+    let body = json!({ "ballot": first }).to_string();
+    let next = open.ballot(&open.voters[0], 0, 2);
     let head = format!("Host: yepiao\r\nAuthorization: Bearer {token}\r\nContent-Type: application/json");
 
     let lock = lock_log(&open);

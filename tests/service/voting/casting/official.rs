@@ -72,7 +72,8 @@ fn an_owner_votes_who_was_seen_by_a_real_name_service(server: &Server) {
     open.renew(voter, &page).problem(403, "not_recognised");
 
     // Somebody else has the slip. The service hears nothing of that; the page does, and the next reference is another.
-    let (named, four) = (format!("业主{}", name(0)), last_four(0));
+    let named = format!("业主{}", name(0));
+    let four = last_four(0);
     let another = says(&open, &first, &format!("业主{}", name(2)), &last_four(2));
     assert_eq!((another.status, another.text.as_str()), (204, ""));
     open.renew(voter, &page).problem(403, "another_person");
@@ -115,7 +116,9 @@ fn only_the_real_name_service_says_whom_it_saw(server: &Server) {
     let body = json!({ "reference": given, "name": format!("业主{}", name(0)), "last_four": last_four(0) });
     let without = server.beside_without_real_names();
     without.wait(open.poll.waited);
-    let (key, now, bytes) = (GatewayKey::of_real_names(), server.now().as_second(), body.to_string());
+    let key = GatewayKey::of_real_names();
+    let now = server.now().as_second();
+    let bytes = body.to_string();
     let asked = |seconds: i64, name: &str, signature: &str| {
         let request = server.request("POST", "/api/v1/identity/confirmations").json(&body).header("Yepiao-Key", name);
         request.header("Yepiao-Timestamp", &seconds.to_string()).header("Yepiao-Signature", signature).send()
@@ -222,7 +225,8 @@ fn companies_and_the_developer_are_confirmed_by_a_witness_and_a_couple_by_either
         assert_eq!(open.renew(couple, &page).ok(200)["level"], "official", "{named}");
     }
     // Who has two flats is one voter; names are written in more than one way.
-    let (two, four) = (of_room(&open, "2-1-101"), id_number(3).split_off(14));
+    let two = of_room(&open, "2-1-101");
+    let four = id_number(3).split_off(14);
     let page = open.page(two);
     says(&open, &reference(&open, &page), "买买提．艾力", &four).ok(204);
     assert_eq!(open.renew(two, &page).ok(200)["level"], "official");
@@ -256,7 +260,8 @@ fn nothing_of_the_person_is_in_the_log_in_figures_in_an_address_or_in_the_databa
     let voter = of_room(&open, "1-1-101");
     let key = GatewayKey::of_real_names_in(&server.folder().join("secrets.toml"));
     let page = open.page(voter);
-    let (named, another) = (format!("业主{}", name(0)), "欧阳无名");
+    let named = format!("业主{}", name(0));
+    let another = "欧阳无名";
     let said = |reference: &str, name: &str| json!({ "reference": reference, "name": name, "last_four": last_four(0) });
     let first = reference(&open, &page);
     report(&server, &key, &said(&first, another)).ok(204);

@@ -36,7 +36,8 @@ pub(super) fn puts_own_phone(open: &Open<'_>, room: &str, name: &str) {
 fn a_phone_that_is_corrected_while_people_vote_opens_no_vote(server: &Server) {
     let open = Open::new(server, 4);
     // One whose phone the roll had, and one without.
-    let (with, without) = (of_room(&open, "1-1-101"), of_room(&open, "2-1-101"));
+    let with = of_room(&open, "1-1-101");
+    let without = of_room(&open, "2-1-101");
     puts_own_phone(&open, "1栋1单元101", "业主甲");
     puts_own_phone(&open, "2栋1单元101", "业主乙");
     let code = |voter: &Voter| server.post(&open.path("cast-sessions/code"), &json!({ "session": open.page(voter).session }));
@@ -110,7 +111,8 @@ fn a_canvasser_works_in_the_own_buildings_however_they_are_written(server: &Serv
     let canvasser = open.poll.appoints("canvasser");
     let turnout = || server.signs_in(&canvasser.login, PASSWORD).get(&format!("{}/turnout", open.poll.path)).ok(200);
     assert_eq!(turnout()["stairs"], json!([]), "nothing before a building is assigned");
-    let (own, other) = (of_room(&open, "1-1-101"), of_room(&open, "2-1-101"));
+    let own = of_room(&open, "1-1-101");
+    let other = of_room(&open, "2-1-101");
     let page = open.page(own);
     open.attest(&canvasser, own, &page.pairing).problem(403, "other_building");
     let buildings = format!("/api/v1/communities/{}/staff/{}/roles/canvasser/buildings", open.poll.community, canvasser.id);

@@ -37,7 +37,9 @@ fn failed(chair: &Person<'_>, community: &str, template: &str) -> Vec<Value> {
 
 fn a_landline_keeps_nobody_from_being_told(server: &Server) {
     let open = with_phones(server, &[("13804310000", "0431-88123456"), ("13804310002", "0431-88123457/13804310002")]);
-    let (landline, both, mobile) = (of_room(&open, "1-1-101"), of_room(&open, "1-1-102"), of_room(&open, "1-1-103"));
+    let landline = of_room(&open, "1-1-101");
+    let both = of_room(&open, "1-1-102");
+    let mobile = of_room(&open, "1-1-103");
     // The first number that takes SMS gets the code; without one the staff helps.
     assert_eq!(asks(&open, both).ok(201)["phone"], "138****0002");
     asks(&open, landline).problem(409, "voter_has_no_phone");
@@ -67,7 +69,8 @@ fn a_landline_keeps_nobody_from_being_told(server: &Server) {
 fn a_number_that_cannot_be_read_harms_nobody_else(server: &Server) {
     let open = with_phones(server, &[]);
     alter(server, "UPDATE poll_voters SET phone = 'demo.AAAA' WHERE room = '101' AND building = '1'");
-    let (spoiled, sound) = (of_room(&open, "1-1-101"), of_room(&open, "1-1-102"));
+    let spoiled = of_room(&open, "1-1-101");
+    let sound = of_room(&open, "1-1-102");
     let teller = open.poll.appoints("teller");
     for voter in [spoiled, sound] {
         open.cast(&open.token(&teller, voter), &open.ballot(voter, 0, 1), None).ok(201);
@@ -82,7 +85,8 @@ fn a_number_that_cannot_be_read_harms_nobody_else(server: &Server) {
 fn two_who_share_a_phone_get_their_codes_in_turn(server: &Server) {
     let open = with_phones(server, &[("13804310002", "13804310000")]);
     let phone = "13804310000";
-    let (wife, husband) = (of_room(&open, "1-1-101"), of_room(&open, "1-1-102"));
+    let wife = of_room(&open, "1-1-101");
+    let husband = of_room(&open, "1-1-102");
     let first = asks(&open, wife).ok(201);
     assert_eq!(first["wait_seconds"], 0);
     next_code(server, phone, 0);

@@ -113,7 +113,8 @@ impl Connection {
     /// The answer has to be 201.
     pub(super) fn send(&mut self, ready: &Ready) {
         self.stream.write_all(ready.0.as_bytes()).unwrap();
-        let (mut answer, mut some) = (Vec::new(), [0; 4096]);
+        let mut answer = Vec::new();
+        let mut some = [0; 4096];
         let end = loop {
             let read = self.stream.read(&mut some).unwrap();
             assert!(read > 0, "the service hung up");
@@ -204,14 +205,16 @@ fn casts_at(open: &Open<'_>, ready: &[Ready], rate: u64) -> Duration {
 }
 
 fn casts_per_second(server: &Server, engine: &str) {
-    let (voters, hinted) = (asked("CAST_VOTERS", 600), asked("CAST_COMPACT", 0) == 0);
+    let voters = asked("CAST_VOTERS", 600);
+    let hinted = asked("CAST_COMPACT", 0) == 0;
     let way = if hinted { "hinted" } else { "compact" };
     let open = Open::of(server, announced(server, voters));
     let teller = open.poll.appoints("teller");
     println!("{engine}: until the poll was open the service used {} MiB at the most", server.memory());
     // The last sixth is cast at half the rate.
     let (full, half) = open.voters.split_at(open.voters.len() * 5 / 6);
-    let (mut cast, mut rate) = (0, 1);
+    let mut cast = 0;
+    let mut rate = 1;
     for some in full.chunks(AT_A_TIME) {
         let teller = server.signs_in(&teller.login, PASSWORD);
         let ready = made(&open, &teller, some, hinted);

@@ -218,7 +218,8 @@ fn the_serial_of_a_printed_slip_gets_the_answer_of_one_that_nobody_has(server: &
 
 fn a_slip_is_sent_to_the_phone_of_the_frozen_list_and_to_no_other(server: &Server) {
     let open = Open::new(server, 4);
-    let (with, without) = (of_room(&open, "1-1-101"), of_room(&open, "2-1-101"));
+    let with = of_room(&open, "1-1-101");
+    let without = of_room(&open, "2-1-101");
     puts_own_phone(&open, "1栋1单元101", "业主甲");
     puts_own_phone(&open, "2栋1单元101", "业主乙");
     let chair = by_day(server, &open.poll.chair);
@@ -269,7 +270,8 @@ fn guessing_ends_soon(server: &Server) {
     let voter = of_room(&open, "1-1-101");
     let chair = by_day(server, &open.poll.chair);
     sends(&chair, &open.poll.path, voter.number).ok(202);
-    let (serial, four) = (serial(server, 0), last_four(0));
+    let serial = serial(server, 0);
+    let four = last_four(0);
     let (challenge, first) = code(server, &serial);
     asks(server, &serial).problem(429, "code_too_soon");
     // Whoever has the serial and no challenge uses nobody's attempts up.
@@ -410,7 +412,8 @@ fn nothing_of_it_is_in_the_log_in_figures_in_an_address_or_in_the_database() {
     answers.push(server.get("/metrics"));
     answers.push(chair.get(&format!("/api/v1/communities/{}/messages", open.poll.community)));
     let plain = serial.replace('-', "");
-    let (credential, release) = (text("credential"), text("release"));
+    let credential = text("credential");
+    let release = text("release");
     let secrets = [
         ("serial", serial.as_str()),
         ("serial", plain.as_str()),

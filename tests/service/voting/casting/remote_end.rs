@@ -42,7 +42,8 @@ fn traces(server: &Server) -> [i64; 4] {
 
 fn who_was_sent_a_slip_is_told_that_it_is_void(server: &Server) {
     let open = Open::new(server, 4);
-    let (far, near) = (of_room(&open, "1-1-101").number, of_room(&open, "1-1-102").number);
+    let far = of_room(&open, "1-1-101").number;
+    let near = of_room(&open, "1-1-102").number;
     let chair = by_day(server, &open.poll.chair);
     // A printed slip that is replaced is nothing to be told of, and where another one is sent that is the news.
     prints_another(&open, &chair, near);

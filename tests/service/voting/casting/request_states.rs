@@ -77,7 +77,8 @@ fn replace_slip(open: &Open<'_>) {
 fn a_lost_slip_is_followed_from_the_request_to_the_door(server: &Server) {
     let mut open = Open::new(server, 4);
     open.poll.chair = by_day(server, &open.poll.chair);
-    let (canvasser, neighbour) = (open.poll.appoints("canvasser"), open.poll.appoints("canvasser"));
+    let canvasser = open.poll.appoints("canvasser");
+    let neighbour = open.poll.appoints("canvasser");
     assigns(&open, &neighbour, &json!(["2"]));
     visit(&open, &open.poll.chair, 1, "in_person");
 
@@ -120,7 +121,8 @@ fn a_lost_slip_is_followed_from_the_request_to_the_door(server: &Server) {
 
 fn a_visit_meets_a_request_until_it_is_taken_back(server: &Server) {
     let mut open = Open::new(server, 2);
-    let (slip, paper) = (ask(&open, "slip", None).ok(201), ask(&open, "paper", None).ok(201));
+    let slip = ask(&open, "slip", None).ok(201);
+    let paper = ask(&open, "paper", None).ok(201);
     let states = |open: &Open<'_>| [&slip, &paper].map(|created| follow(open, created)["state"].take());
     visit(&open, &open.poll.chair, 1, "in_person");
     assert_eq!(states(&open), ["delivered", "waiting"]);
@@ -164,7 +166,8 @@ fn paper_in_the_last_hour_is_due_at_the_end_and_only_its_owner_learns_when_it_wa
 
 fn a_vote_changes_neither_the_state_of_a_request_nor_the_doors(server: &Server) {
     let open = Open::new(server, 2);
-    let (voter, witness) = (of_room(&open, "1-1-101"), open.poll.appoints("teller"));
+    let voter = of_room(&open, "1-1-101");
+    let witness = open.poll.appoints("teller");
     let created = server.post(&own_path(&open.poll), &json!({ "session": open.page(voter).session, "way": "paper" })).ok(201);
     assert_eq!(list_pending(&open)[0]["with_slip"], true);
     let look = || (follow(&open, &created), find_door(&open, &open.poll.chair), list_pending(&open));

@@ -25,7 +25,8 @@ fn a_restored_copy_takes_ballots_again_when_it_is_shown_to_be_whole() {
         let copy = server.folder().join("copy.db");
         program(&["backup", "--database", server.database(), copy.to_str().unwrap()]).ok();
         let receipt = open.cast(&casts[1].0, &casts[1].1, None).ok(201)["receipt"].as_str().unwrap().to_owned();
-        let (path, heads) = (open.path("").trim_end_matches('/').to_owned(), [oldest, early, checkpoint("late.txt")]);
+        let path = open.path("").trim_end_matches('/').to_owned();
+        let heads = [oldest, early, checkpoint("late.txt")];
         (path, open.poll.waited, casts, copy, heads, receipt, open.poll.chair.login.clone())
     };
     let [secrets, receipt_file] = ["secrets.toml", "receipt.txt"].map(|name| server.folder().join(name));

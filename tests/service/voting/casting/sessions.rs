@@ -19,7 +19,8 @@ fn begin_with(open: &Open<'_>, voter: &Voter, nonce: &str, weborigin: &str, seri
 fn a_session_needs_the_credential_the_serial_and_a_witness(server: &Server) {
     let open = Open::new(server, 4);
     let teller = open.poll.appoints("teller");
-    let (voter, other) = (&open.voters[0], &open.voters[1]);
+    let voter = &open.voters[0];
+    let other = &open.voters[1];
 
     // Nothing without the proof: another place, another nonce, an old one, one that was used.
     let nonce = open.nonce();
@@ -120,7 +121,8 @@ fn whoever_did_not_vote_objects_to_the_ballot_that_counts(server: &Server) {
     let open = Open::new(server, 2);
     let teller = open.poll.appoints("teller");
     open.cast(&open.token(&teller, &open.voters[0]), &open.ballot(&open.voters[0], 0, 1), None).ok(201);
-    let (phone, said) = ("13904317788", "我没有投过票，请核对");
+    let phone = "13904317788";
+    let said = "我没有投过票，请核对";
     let denial = json!({ "about": "ballot", "name": "王小明", "room": "1-1-101", "contact": phone, "text": said });
     let number = server.post(&open.path("objections"), &denial).ok(201)["number"].as_i64().unwrap();
     // The staff sees what kind it is before looking at anybody's words; everybody sees that somebody said so.
@@ -196,7 +198,9 @@ fn name_owner() -> Value {
 
 fn an_owners_pass_is_neither_a_session_nor_a_second_factor(server: &Server) {
     let open = Open::new(server, 2);
-    let (voter, owner, browser) = (of_room(&open, "1-1-101"), name_owner(), Browser::new(server, &open.poll.community));
+    let voter = of_room(&open, "1-1-101");
+    let owner = name_owner();
+    let browser = Browser::new(server, &open.poll.community);
     let page = open.page(voter);
     let confirm = |pass: &str, challenge: &Value, typed: &Value| {
         let body = json!({ "session": page.session, "level": "sms", "challenge": challenge, "typed": typed });

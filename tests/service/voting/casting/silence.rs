@@ -42,9 +42,13 @@ impl Relay {
         std::thread::spawn(move || {
             for client in listener.incoming().flatten() {
                 client.set_nodelay(true).unwrap();
-                let (server, number) = (UnixStream::connect(&socket).unwrap(), shared.opened.fetch_add(1, SeqCst));
-                let (client_too, server_too) = (client.try_clone().unwrap(), server.try_clone().unwrap());
-                let (up, down, frozen) = (shared.clone(), shared.clone(), Arc::new(AtomicBool::new(false)));
+                let server = UnixStream::connect(&socket).unwrap();
+                let number = shared.opened.fetch_add(1, SeqCst);
+                let client_too = client.try_clone().unwrap();
+                let server_too = server.try_clone().unwrap();
+                let up = shared.clone();
+                let down = shared.clone();
+                let frozen = Arc::new(AtomicBool::new(false));
                 let frozen_too = frozen.clone();
                 std::thread::spawn(move || up.carry(number, &frozen, &client, &server).then(|| server.shutdown(Shutdown::Both)));
                 std::thread::spawn(move || {

@@ -20,8 +20,12 @@ pub(crate) fn estate(flats: u32) -> String {
     let mut file = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
     for flat in 0..flats {
         let owner = flat - flat / 5 - u32::from(flat % 5 == 4);
-        let (building, stair, room) = (1 + flat / 240, 1 + flat / 60 % 4, 100 * (1 + flat % 60 / 2) + 1 + flat % 2);
-        let (name, number, phone) = (name(owner), number(owner), phone(owner));
+        let building = 1 + flat / 240;
+        let stair = 1 + flat / 60 % 4;
+        let room = 100 * (1 + flat % 60 / 2) + 1 + flat % 2;
+        let name = name(owner);
+        let number = number(owner);
+        let phone = phone(owner);
         file.push_str(&format!("{building},{stair},{room},{}.00,业主{name},{number},{phone}\n", 80 + flat % 100));
     }
     file
@@ -240,8 +244,10 @@ fn others_wait_while_a_roll_is_taken() {
         let server = Server::of_the_program_with(database, &["--log", "warn"]);
         let operator = server.operator();
         let community = operator.founds("湖光小区");
-        let (chair, file) = (operator.brings(&community, "chair"), estate(asked("FLATS", &[60_000])[0]));
-        let (begun, mut waits) = (Instant::now(), Vec::new());
+        let chair = operator.brings(&community, "chair");
+        let file = estate(asked("FLATS", &[60_000])[0]);
+        let begun = Instant::now();
+        let mut waits = Vec::new();
         std::thread::scope(|scope| {
             let taking = scope.spawn(|| chair.takes(&community, file.as_bytes()));
             while !taking.is_finished() {

@@ -21,7 +21,8 @@ fn last_three(open: &Open<'_>) -> Vec<u64> {
 }
 
 fn votes(desk: &Desk<'_>, voter: usize, seed: u8) {
-    let (open, voter) = (&desk.open, &desk.open.voters[voter]);
+    let open = &desk.open;
+    let voter = &desk.open.voters[voter];
     open.cast(&open.token(&desk.tellers[1], voter), &open.ballot(voter, 0, seed), None).ok(201);
 }
 

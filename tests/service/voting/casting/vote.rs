@@ -76,8 +76,10 @@ fn receipt_can_be_checked_alone(server: &Server, open: &Open<'_>, receipt: &Path
     for name in ["opening.json", "election.json"] {
         put(&format!("fixed/{name}"), &open.poll.files(server, name));
     }
-    let (fixed, page) = (fixed.to_str().unwrap(), format!("{}/p/{}", server.url(), open.poll.poll));
-    let (head, proof) = (put("head", &head), put("proof", &proof));
+    let fixed = fixed.to_str().unwrap();
+    let page = format!("{}/p/{}", server.url(), open.poll.poll);
+    let head = put("head", &head);
+    let proof = put("proof", &proof);
     let spoiled = put("spoiled", &text.replacen("\n1\n", "\n0\n", 1));
     let foreign = put("foreign", &text.replace("\n\u{2014} ", "\n\u{2014} x"));
     let lying = put("lying", &std::fs::read_to_string(&proof).unwrap().replacen("\"proof\":[\"", "\"proof\":[\"00", 1));
@@ -221,7 +223,8 @@ fn breaking_line(server: &Server) -> String {
 
 /// One request or answer, which is made the last one of its connection.
 fn message(stream: &mut BufReader<TcpStream>) -> Vec<u8> {
-    let (mut head, mut length) = (String::new(), None);
+    let mut head = String::new();
+    let mut length = None;
     loop {
         let mut line = String::new();
         if stream.read_line(&mut line).unwrap_or(0) == 0 {

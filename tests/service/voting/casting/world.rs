@@ -31,7 +31,8 @@ const DAY: u32 = 24 * 3600;
 pub(crate) fn roll(voters: u32) -> String {
     let mut file = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
     for voter in 0..voters {
-        let (building, room) = (1 + voter % 2, 101 + voter / 2);
+        let building = 1 + voter % 2;
+        let room = 101 + voter / 2;
         file.push_str(&format!(
             "{building},1,{room},{}.00,业主{},{},{}\n",
             80 + voter % 100,
@@ -56,7 +57,8 @@ pub(super) fn phone(voter: u32) -> String {
 /// An ID number with its check character (GB 11643), of a region that does not exist.
 pub(crate) fn number(voter: u32) -> String {
     // The day of birth tells apart whom three digits cannot.
-    let (day, serial) = (voter / 999, voter % 999 + 1);
+    let day = voter / 999;
+    let serial = voter % 999 + 1;
     let body = format!("9901041960{:02}{:02}{serial:03}", 1 + day / 28, 1 + day % 28);
     let sum: u32 = body.bytes().enumerate().map(|(at, b)| u32::from(b - b'0') * (1 << (17 - at)) % 11).sum();
     format!("{body}{}", "10X98765432".chars().nth(usize::try_from(sum % 11).unwrap()).unwrap())

@@ -20,7 +20,8 @@ use crate::voting::paper::{Desk, tally, weight};
 pub(super) fn unzip(bytes: Vec<u8>) -> BTreeMap<String, Vec<u8>> {
     let mut zip = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
     let read = |at| {
-        let (mut file, mut bytes) = (zip.by_index(at).ok()?, Vec::new());
+        let mut file = zip.by_index(at).ok()?;
+        let mut bytes = Vec::new();
         file.read_to_end(&mut bytes).unwrap();
         Some((String::from_utf8(file.name_raw().to_vec()).unwrap(), bytes))
     };
@@ -106,7 +107,8 @@ fn the_bundle_has_the_figures_of_the_certificate_and_says_what_is_missing(server
     assert!(poster.contains("人数 11 / 12 人") && poster.contains(&format!("<b>同意</b> {favour} 人")), "{poster}");
     assert!(poster.contains("表决有效") && !poster.contains("10 人"), "{poster}");
 
-    let (summary, certified) = (read_rows(&files["03-表决结果汇总表.xlsx"]), &result["certified"]);
+    let summary = read_rows(&files["03-表决结果汇总表.xlsx"]);
+    let certified = &result["certified"];
     let figures = |row: usize, columns: [usize; 2]| columns.map(|column| summary[row][column].clone());
     assert_eq!(
         [0, 1].map(|row| figures(row, [2, 4])),

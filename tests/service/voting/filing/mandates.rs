@@ -43,7 +43,8 @@ impl Desk<'_> {
 
 fn cap_ban_and_term_hold_for_proxies(server: &Server) {
     let desk = Desk::new(server, 5, &[json!({ "key": "proxy_cap", "value": 2, "basis": "S", "source": "议事规则" })], 2);
-    let (proxy, poll) = (desk.proxy(300), &desk.open.poll);
+    let proxy = desk.proxy(300);
+    let poll = &desk.open.poll;
     for (field, value) in
         [("id_number", json!("990104196705178473")), ("items", json!([])), ("items", json!([1])), ("until", json!(rfc3339(0)))]
     {

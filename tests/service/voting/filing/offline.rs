@@ -47,8 +47,10 @@ fn an_envelope_counts_if_two_confirm_that_its_box_was_sealed_in_time(server: &Se
     server.wait(120);
     let [first, second, added] = [0, 1, 2].map(|voter| desk.gives_for_box(voter));
     let issued = desk.does(0, "issue", &json!({ "voters": [{ "number": desk.open.voters[3].number }] })).ok(200);
-    let (kept, all) = (issued["papers"][0]["serial"].as_str().unwrap(), weight(2, desk.area(&[0, 1])));
-    let (areas, one_off) = ([0, 1].map(|voter| desk.area(&[voter])), weight(2, desk.area(&[0, 1]) + 72));
+    let kept = issued["papers"][0]["serial"].as_str().unwrap();
+    let all = weight(2, desk.area(&[0, 1]));
+    let areas = [0, 1].map(|voter| desk.area(&[voter]));
+    let one_off = weight(2, desk.area(&[0, 1]) + 72);
     desk.confirms(0, "北门", early, 2).problem(409, "boxes_not_awaited");
     let end = desk.has_just_ended();
     let tasks = |desk: &Desk<'_>| desk.tellers[0].get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"].to_string();

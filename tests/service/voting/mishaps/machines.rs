@@ -82,7 +82,9 @@ fn copy_database(server: &Server, spare: Option<&Database>) -> String {
 /// Kills the service and starts it again, with its clock at `$then`.
 macro_rules! restart {
     ($server:ident, $open:ident, $database:expr, $then:expr) => {
-        let (database, then, kept) = ($database.to_owned(), $then, $open.put_away());
+        let database = $database.to_owned();
+        let then = $then;
+        let kept = $open.put_away();
         let $server = $server.serving(&database);
         let $open = kept.on(&$server, 0);
         $server.wait(u32::try_from(then.as_second() + 1 - $server.now().as_second()).unwrap_or(0));
@@ -140,6 +142,7 @@ fn everything_fails_once_and_the_record_verifies_on_sqlite() {
 #[test]
 #[ignore = "needs initdb; needs the right to mount a disk"]
 fn everything_fails_once_and_the_record_verifies_on_postgres() {
-    let (mut disk, spare) = (SmallDisk::new(112), Database::new());
+    let mut disk = SmallDisk::new(112);
+    let spare = Database::new();
     story(Server::of_the_program(None).serving(disk.url()), Some(&mut disk), Some(&spare));
 }

@@ -100,7 +100,8 @@ fn everybody_fails_once_and_the_record_verifies(server: &Server) {
     }
     desk.votes(3);
     desk.votes(4);
-    let (on_paper, all) = (desk.area(&[3, 4]), desk.area(&[0, 1, 2, 3, 4]));
+    let on_paper = desk.area(&[3, 4]);
+    let all = desk.area(&[0, 1, 2, 3, 4]);
     desk.closes();
     a_teller_falls_ill(&mut desk, on_paper);
 

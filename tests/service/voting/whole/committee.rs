@@ -48,7 +48,8 @@ fn a_by_election_fills_the_seat_and_a_renewal_begins_the_next_term(server: &Serv
     server.wait(3 * DAY);
     waited += 3 * DAY;
     let next = elect(server, &estate, "renewal", [&STAND, &STAND[1..]], &mut waited);
-    let (mut sitting, mut winners) = (names(&next, "sitting"), STAND[1..].to_vec());
+    let mut sitting = names(&next, "sitting");
+    let mut winners = STAND[1..].to_vec();
     sitting.sort_unstable();
     winners.sort_unstable();
     assert_eq!((sitting, &next["number"], &next["starts_on"]), (winners, &json!(2), &json!(day(server, 0))));

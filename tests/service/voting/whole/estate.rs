@@ -50,7 +50,8 @@ fn messy() -> String {
     };
     let id = "居民身份证";
     for (at, (building, room, area, name, phone)) in OWNERS.iter().enumerate() {
-        let (area, number) = (square_metres(*area), id_number(at + 1));
+        let area = square_metres(*area);
+        let number = id_number(at + 1);
         match *name {
             // Opened with a spreadsheet program once.
             "李四" => row(building, room, &area, name, id, "9.90104E+17", phone, ""),

@@ -23,7 +23,8 @@ fn tied(server: &Server) -> Open<'_> {
     let voting = Voting::new(Open::planned(server, poll, &json!({})), candidates);
     let teller = voting.open.poll.appoints("teller");
     // Whoever stands confirms nobody's vote, though the office was given after the list hung out.
-    let (chair, community) = (&voting.open.poll.chair, &voting.open.poll.community);
+    let chair = &voting.open.poll.chair;
+    let community = &voting.open.poll.community;
     let office = json!({ "secret": chair.invites(community, "teller"), "login": "stands", "name": "张三", "phone": owner("张三").4, "password": PASSWORD });
     server.post("/api/v1/invitations/accept", &office).ok(201);
     let voter = voting.voter(owner("褚林"));

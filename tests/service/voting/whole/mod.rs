@@ -213,7 +213,8 @@ fn from_a_messy_file_to_a_result_that_stands(server: &Server) {
     // It hangs out, nobody objects, and it is final.
     voting.open.step("publish-result").ok(200);
     hang_out(server, &voting.open, &took_part);
-    let (chair, path) = (&voting.open.poll.chair, &voting.open.poll.path);
+    let chair = &voting.open.poll.chair;
+    let path = &voting.open.poll.path;
     let lacks_officers = || chair.get(&format!("{path}/road")).text.contains("officers_missing");
     assert!(lacks_officers());
     chair.request("POST", &format!("{path}/documents/members")).raw("application/pdf", PAPER.as_bytes()).send().ok(201);

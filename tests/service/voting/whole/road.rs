@@ -51,7 +51,8 @@ fn items() -> Value {
 
 /// The announced meeting, and the candidates in their order: the voting begins in 21 days and lasts for 10.
 pub(super) fn announced<'s>(server: &'s Server, estate: Estate<'s>, rules: &[Value]) -> (Announced<'s>, Vec<String>) {
-    let (polls, chair) = (format!("/api/v1/communities/{}/polls", estate.community), &estate.chair);
+    let polls = format!("/api/v1/communities/{}/polls", estate.community);
+    let chair = &estate.chair;
     let made = chair.post(&polls, &json!({ "title": "首次业主大会", "items": items() })).ok(201);
     let poll = made["id"].as_str().unwrap().to_owned();
     if !rules.is_empty() {
@@ -70,7 +71,9 @@ pub(super) fn announce_draft<'s>(
     mut waited: u32,
 ) -> (Announced<'s>, Vec<String>) {
     let again = |person: &Person<'_>| server.signs_in(&person.login, PASSWORD);
-    let (chair, members, version) = (again(&estate.chair), estate.members.each_ref().map(again), &estate.version);
+    let chair = again(&estate.chair);
+    let members = estate.members.each_ref().map(again);
+    let version = &estate.version;
     let mut election = Election { server, community: estate.community.clone(), chair, members, poll };
     let mut wait = |election: &mut Election<'s>, days: u32| {
         server.wait(days * DAY);

@@ -88,7 +88,9 @@ fn whoever_is_struck_off_gets_no_seat_and_the_next_follows(server: &Server) {
 
 /// Without a committee there is no list of the elected to file, and the chair is led to a new election.
 fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
-    let (chair, path, community) = (&open.poll.chair, &open.poll.path, &open.poll.community);
+    let chair = &open.poll.chair;
+    let path = &open.poll.path;
+    let community = &open.poll.community;
     let checklist = chair.get(&format!("{path}/filing")).ok(200)["checklist"].to_string();
     assert!(checklist.contains("minutes") && !checklist.contains("当选名单"), "{checklist}");
     assert!(!chair.get(&format!("{path}/road")).ok(200)["warnings"].to_string().contains("officers_missing"));
@@ -111,7 +113,8 @@ fn check_election_is_repeated(server: &Server, open: &Open<'_>) {
     assert_eq!(find_task(&read_first_row(server, &office), "elect_again")["key"], key);
 
     let made = chair.request("POST", &format!("{path}/begin-again")).send();
-    let (again, new_path) = (made.ok(201), made.header("location").unwrap());
+    let again = made.ok(201);
+    let new_path = made.header("location").unwrap();
     assert!(again["title"].as_str().unwrap().ends_with("（第2次）"), "{again}");
     assert_eq!(again["items"][0]["type"], "committee");
     assert_ne!(chair.get(&format!("{new_path}/nominations")).ok(200)["items"], json!([]));

@@ -119,7 +119,8 @@ impl<'s> Voting<'s> {
     /// From very far: the serial of a slip comes by message, and for a code and four characters the credential.
     #[track_caller]
     pub(super) fn far_away(&mut self, beside: &Server, owner: &Owner, id_number: &str) -> String {
-        let (server, phone) = (self.open.server, owner.4);
+        let server = self.open.server;
+        let phone = owner.4;
         let slips = |instance: &Server| came(instance, phone, "slip_sent");
         let before = [server, beside].map(|instance| slips(instance).len());
         sends(&self.open.poll.chair, &self.open.poll.path, self.voter(owner).number).ok(202);
@@ -127,7 +128,8 @@ impl<'s> Voting<'s> {
         let before = [server, beside].map(|instance| codes(instance, phone).len());
         let sent = asks(beside, &serial).ok(201);
         let code = arrives([server, beside], before, |instance| codes(instance, phone));
-        let (challenge, four) = (sent["challenge"].as_str().unwrap(), &id_number[14..]);
+        let challenge = sent["challenge"].as_str().unwrap();
+        let four = &id_number[14..];
         let released = releases(server, &serial, challenge, &code, four).ok(200);
         let number = self.voter(owner).number;
         let link = format!("#{}.{serial}", released["credential"].as_str().unwrap());

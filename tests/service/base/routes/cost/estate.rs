@@ -45,7 +45,8 @@ fn identify(flat: usize) -> Value {
 
 fn write_rows(flats: usize) -> String {
     let write_row = |flat: usize| {
-        let ([building, stair, room], id_number) = (locate(flat), number(u32::try_from(flat).unwrap()));
+        let [building, stair, room] = locate(flat);
+        let id_number = number(u32::try_from(flat).unwrap());
         format!("{building},{stair},{room},{}.00,{},{id_number},{},\n", 80 + flat % 100, name(flat), phone(flat))
     };
     (0..flats).map(write_row).collect()
@@ -78,8 +79,10 @@ pub(super) fn measure_between_polls(server: &Server, meter: &Meter<'_>, flats: u
     let item_count = flats / FLATS_PER_ITEM;
     assert!(FIRST_ON_PAPER + item_count + REQUESTS <= flats, "too few flats");
     let world = World::with_roll(server, &format!("{OVERLAPPING}{}", write_rows(flats)));
-    let (chair, community) = (&world.people["chair"], &world.community);
-    let (staff, public) = (format!("/api/v1/communities/{community}"), format!("/api/v1/public/communities/{community}"));
+    let chair = &world.people["chair"];
+    let community = &world.community;
+    let staff = format!("/api/v1/communities/{community}");
+    let public = format!("/api/v1/public/communities/{community}");
     let survey = json!({ "purpose": "opinion", "title": "先问问大家", "questions": [{ "text": "先办哪件？", "options": ["电梯", "停车"] }] });
     let list = format!("lists/{}", chair.post(&format!("{staff}/lists"), &survey).ok(201)["id"].as_str().unwrap());
     chair.request("POST", &format!("{staff}/{list}/publish")).send().ok(200);
@@ -150,14 +153,15 @@ fn find_operation(id: &str) -> Operation {
 /// The request that the table of routes has for an operation.
 fn build_request<'s>(world: &World<'s>, operation: &Operation, at: impl FnOnce(String) -> String) -> Request<'s> {
     let known = operation.known;
-    let (request, body) = (request_as(world, allowed(world, known), known, at), (known.body)(world));
+    let request = request_as(world, allowed(world, known), known, at);
+    let body = (known.body)(world);
     let request = if body.is_null() { request } else { request.json(&body) };
     if known.method == "GET" { request } else { request.header("If-Match", World::etag(known.path)) }
 }
 
 fn add_answered_comments(world: &World<'_>, households: &[Value]) {
-    let (lines, answer) =
-        (world.path("/api/v1/communities/{community}/lists/{list}/lines"), find_operation("lists_answer_comment"));
+    let lines = world.path("/api/v1/communities/{community}/lists/{list}/lines");
+    let answer = find_operation("lists_answer_comment");
     for (number, household) in (2_usize..).zip(households) {
         let line = json!({ "id": format!("{number:032x}"), "voter": household["voter"], "way": "door", "signature": "M1 1L2 2" });
         world.people["chair"].post(&lines, &merge(line, &json!({ "comment": { "text": "好" } }))).ok(200);
@@ -188,7 +192,8 @@ fn measure_upload(world: &World<'_>, meter: &Meter<'_>, flats: usize) {
 fn measure_whole_reads(world: &World<'_>, meter: &Meter<'_>, survey: &str, circumstances: &'static str) {
     meter.settle();
     for operation in list_whole_reads() {
-        let (id, template) = (operation.id.as_str(), operation.known.path);
+        let id = operation.id.as_str();
+        let template = operation.known.path;
         if ["imports_begin", "notices_post_entry"].contains(&id)
             || (template.contains("{poll}") && !["polls_road", "polls_preview_step"].contains(&id))
         {
@@ -208,7 +213,8 @@ fn measure_whole_reads(world: &World<'_>, meter: &Meter<'_>, survey: &str, circu
 
 /// What owners do with a code: each request comes from another owner.
 fn measure_owners(server: &Server, meter: &Meter<'_>, public: &str, list: &str, petition: &str) {
-    let (owner_code, signer_code) = (format!("{public}/owner/code"), format!("{public}/petitions/{petition}/code"));
+    let owner_code = format!("{public}/owner/code");
+    let signer_code = format!("{public}/petitions/{petition}/code");
     let codes = [
         ("public_request_owner_code", &owner_code),
         ("petitions_request_signer_code", &signer_code),
@@ -262,7 +268,8 @@ fn sign_in<'s>(server: &'s Server, community: &str, flat: usize) -> (Browser<'s>
 
 /// An owner comes back, and looks at their share of a cost that all flats pay.
 fn measure_signed_in_owner(world: &World<'_>, meter: &Meter<'_>, flats: usize) {
-    let (server, chair) = (world.server, &world.people["chair"]);
+    let server = world.server;
+    let chair = &world.people["chair"];
     let (browser, pass) = sign_in(server, &world.community, 5 * REQUESTS);
     meter.measure("public_resume_owners", "with a cookie", |_| drop(browser.resume()));
 
@@ -282,7 +289,8 @@ fn measure_signed_in_owner(world: &World<'_>, meter: &Meter<'_>, flats: usize) {
 
 /// Owners ask for a slip by their address, and follow the request.
 fn measure_requests(meter: &Meter<'_>, open: &Open<'_>) {
-    let (server, path) = (open.server, open.path("voter-requests/own"));
+    let server = open.server;
+    let path = open.path("voter-requests/own");
     let ask = |flat: usize| server.post(&path, &json!({ "unit": identify(flat)["unit"], "way": "slip" })).ok(201);
     meter.measure("voting_create_own_request", "", |index| drop(ask(index)));
     let created = ask(0);

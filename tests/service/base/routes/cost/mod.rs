@@ -108,7 +108,8 @@ fn print_ratios(small: &Costs, large: &Costs) -> Vec<String> {
             rows.push((aim, u128::MAX, format!("refused in the larger estate | {operation} {circumstances}")));
             continue;
         };
-        let (small, large) = (cost.as_micros(), large.as_micros());
+        let small = cost.as_micros();
+        let large = large.as_micros();
         let ratio = 100 * large / small.max(1);
         let figures = format!("{}.{:02} | aim {} | {small} µs | {large} µs", ratio / 100, ratio % 100, aim / 100);
         rows.push((aim, ratio, format!("{figures} | {operation} {circumstances}")));

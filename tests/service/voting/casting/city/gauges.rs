@@ -105,7 +105,8 @@ impl<'s> Gauges<'s> {
     /// Waits until there are so many rows. Returns the time since there were last `before` of them, which leaves out the
     /// wait for the scheduler's next round.
     pub(super) fn wait_for_rows(&self, rows: &str, before: usize, wanted: usize) -> Duration {
-        let (asked, mut begun) = (Instant::now(), Instant::now());
+        let asked = Instant::now();
+        let mut begun = Instant::now();
         loop {
             let count = self.count(rows);
             if count >= wanted {

@@ -24,14 +24,18 @@ const PAGE_READS: [&str; 4] = ["opening/election.json", "opening/opening.json", 
 
 /// Returns the peak memory of an instance, in MiB.
 pub(super) fn measure(city: &City<'_>, gauges: &Gauges<'_>, report: &mut Report) -> u64 {
-    let (few, many, flats) = (scale(10), scale(200).max(ROUNDS), scale(2000).clamp(120, 2000));
+    let few = scale(10);
+    let many = scale(200).max(ROUNDS);
+    let flats = scale(2000).clamp(120, 2000);
     let bytes_before = gauges.database_bytes();
     let waves = city.announce_waves(&[few, many - few], flats);
-    let (bytes, memory_of_setup) = ((gauges.database_bytes() - bytes_before) / many, gauges.peak_memory());
+    let bytes = (gauges.database_bytes() - bytes_before) / many;
+    let memory_of_setup = gauges.peak_memory();
     report.note(&format!("{many} estates of {flats} flats are set up; memory {memory_of_setup} MiB"));
     report.note(&format!("database for each, without ballots: {bytes} bytes, {} for each flat", bytes / flats));
 
-    let (mut polls, mut costs) = (Vec::new(), Vec::new());
+    let mut polls = Vec::new();
+    let mut costs = Vec::new();
     for wave in waves {
         city.open_wave(&wave, gauges);
         let first_reading = measure_challenges(city, gauges, &wave.polls, wave.polls.len());
@@ -112,7 +116,8 @@ impl Rounds {
 }
 
 fn measure_ballots<'s>(city: &City<'s>, gauges: &Gauges<'_>, report: &mut Report, polls: Vec<Announced<'s>>) {
-    let (chair, teller) = (city.chair(), city.teller());
+    let chair = city.chair();
+    let teller = city.teller();
     let hand_out_slips = |(index, poll)| {
         let filter = if index < ROUNDS { json!({}) } else { json!({ "building": "1", "stair": "1" }) };
         city.hand_out_slips(poll, [&chair, &teller], &filter)
@@ -121,7 +126,8 @@ fn measure_ballots<'s>(city: &City<'s>, gauges: &Gauges<'_>, report: &mut Report
     let count = scale(BALLOTS_PER_ROUND).min(BALLOTS_PER_ROUND);
     let per_poll = count.div_ceil(polls.len());
     let bytes_before = gauges.database_bytes();
-    let (mut single, mut spread) = (Rounds::default(), Rounds::default());
+    let mut single = Rounds::default();
+    let mut spread = Rounds::default();
     for (round, open) in polls.iter().enumerate().take(ROUNDS) {
         let voters: Vec<_> = open.voters[ROUNDS * per_poll..][..count].iter().map(|voter| (open, voter)).collect();
         single.cast(city, gauges, &voters);

@@ -51,7 +51,8 @@ fn scale(full: usize) -> usize {
 }
 
 fn measure_city(engine: &'static str, instances: &[Server]) {
-    let (city, gauges) = (City::new(instances), Gauges::new(instances));
+    let city = City::new(instances);
+    let gauges = Gauges::new(instances);
     let mut report = Report::new(engine);
     let cache_limit = u64::from(asked("YEPIAO_CACHE_MIB", 256));
     report.note(&format!("instances: {}; size: {} %; caches: {cache_limit} MiB", instances.len(), size()));

@@ -97,7 +97,8 @@ impl<'s> City<'s> {
         let roll = estate(u32::try_from(flats).unwrap());
         let mut polls = Vec::new();
         for numbers in (0..counts.iter().sum()).collect::<Vec<usize>>().chunks(ESTATES_PER_SIGN_IN) {
-            let (operator, chair) = (self.operator(), self.chair());
+            let operator = self.operator();
+            let chair = self.chair();
             polls.extend(map_at_once(numbers, |number| found_estate(&operator, &chair, &format!("幸福{number}号院"), &roll)));
         }
         self.set_clocks(self.server().now() + days(13));

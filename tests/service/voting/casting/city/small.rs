@@ -35,7 +35,8 @@ impl Office {
     }
 
     fn add_estates(&mut self, city: &City<'_>, waves: &[Wave<'_>]) {
-        let (operator, body) = (city.operator(), json!({ "office": self.id }));
+        let operator = city.operator();
+        let body = json!({ "office": self.id });
         for wave in waves {
             let path = |community: &str| format!("/api/v1/communities/{community}/office");
             map_at_once(&wave.polls, |poll| operator.request("PUT", &path(&poll.community)).json(&body).send().ok(204));
@@ -82,7 +83,8 @@ pub(super) fn measure(city: &City<'_>, gauges: &Gauges<'_>, report: &mut Report)
         (office, times)
     });
 
-    let (counts, bytes_before) = ([scale(90), scale(900)], gauges.database_bytes());
+    let counts = [scale(90), scale(900)];
+    let bytes_before = gauges.database_bytes();
     let count = counts[0] + counts[1];
     let waves = city.announce_waves(&counts, FLATS);
     report.note(&format!("{count} more estates of {FLATS} flats are set up"));
